@@ -89,7 +89,7 @@ test('What to set is closed in an example, and its trials start when it is opene
   open('thousand-at-200')
   await tested()
   expect(whatToSet()).toHaveAttribute('aria-selected', 'false')
-  expect(useAnalysis.getState().analysis.advice).toBeUndefined()
+  expect(useAnalysis.getState().advice).toBeUndefined()
   fireEvent.click(whatToSet())
   await tested()
   expect(screen.getByRole('listitem', { name: /Fetch timeout 8/ })).toBeVisible()
@@ -99,12 +99,12 @@ test('the advice of a scenario that is no example is also tested only when it is
   const { preset, world, ...rest } = latestScenario('thousand-at-200')
   open('', { ...rest, title: 'Our quorum', world: { ...world, latency: 7 } })
   await tested()
-  expect(useAnalysis.getState().analysis.advice).toBeUndefined()
+  expect(useAnalysis.getState().advice).toBeUndefined()
   fireEvent.click(whatToSet())
-  await waitFor(() => expect(useAnalysis.getState().analysis.advice).toBeDefined(), { timeout: 60_000 })
+  await waitFor(() => expect(useAnalysis.getState().advice).toBeDefined(), { timeout: 60_000 })
 })
 
-async function click(action: string): Promise<void> {
+async function click(action: string | RegExp): Promise<void> {
   fireEvent.click(whatToSet())
   await tested()
   fireEvent.click(
@@ -112,21 +112,25 @@ async function click(action: string): Promise<void> {
   )
 }
 
-test('an entry becomes a variant, in place of one that is not compared', async () => {
+test('an entry opens as a comparison with today, with a way back', async () => {
   open('thousand-at-200', presetScenario('thousand-at-200'))
-  const names = variantNamesOf(currentScenario())
   await click('Compare')
-  await act(() => vi.dynamicImportSettled())
-  expect(variantNamesOf(currentScenario())).toEqual([names[0], names[1], names[3], 'Proposal'])
-  expect(shown().readings[3].elections.value).toBe(0)
+  await waitFor(() => expect(variantNamesOf(currentScenario())).toEqual(['Today', 'Proposal']))
+  await waitFor(() => expect(shown().readings.map(({ elections }) => elections.value > 0)).toEqual([true, false]))
+  expect(screen.getByRole('button', { name: /Your scenario/ })).toBeVisible()
 })
 
-test('a cost opens as a run', async () => {
+test('the cost of an entry opens the table that has the same line', async () => {
   open('thousand-at-200')
-  await click('Drawback:')
-  await waitFor(() => expect(shown().scenario.world.faults).toMatchObject([{ kind: 'stop' }]))
-  const [before, after] = shown().readings.map(({ leaderless }) => leaderless.value)
-  expect(after - before).toBe(7000)
+  fireEvent.click(whatToSet())
+  await tested()
+  const entry = within(screen.getByRole('listitem', { name: /Fetch timeout 8/ }))
+  const cost = await entry.findByRole('button', { name: /→.*if the leader is killed$/ }, { timeout: 60_000 })
+  const text = cost.textContent
+  fireEvent.click(cost)
+  await waitFor(() => expect(screen.getByRole('heading', { level: 1 }).textContent).toContain(text), {
+    timeout: 60_000,
+  })
 })
 
 test('exports have the range over seeds', async () => {

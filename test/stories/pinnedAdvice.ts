@@ -3,15 +3,13 @@
 
 import { existsSync, readFileSync } from 'node:fs'
 import { expect } from 'vitest'
-import { COMPARED_CASES } from '../../src/analysis/advice/problems/confirm.ts'
+import { judgeOption, runToday } from '../../src/analysis/advice/problems/today.ts'
 import { keyInForce } from '../../src/analysis/causes/changes.ts'
 import { perform } from '../../src/analysis/results/runScenario.ts'
-import { Baseline } from '../../src/analysis/trials/compare.ts'
 import { inputsOf, releaseInput } from '../../src/base/scenario/inputs/inputs.ts'
 import { withOnlyVariant } from '../../src/base/scenario/variantWorld.ts'
 
 const ADVICE_LINE = /^set +(.+): helps (\w+)$/gm
-const CASES_FOR_RARE_PROBLEM = 36
 
 /** Checks that each pinned change improves its measure, and returns the lines by variant. */
 export function verifyPinnedAdvice(run, file: URL): string[][] {
@@ -22,15 +20,13 @@ export function verifyPinnedAdvice(run, file: URL): string[][] {
     const scenario = withOnlyVariant(run.scenario, variant)
     const { sometimes } = run.analysis.answers[variant]
     const example = sometimes?.isShown ? undefined : sometimes?.example
-    const baseline = perform(
-      Baseline.of(run.model, scenario, example ? CASES_FOR_RARE_PROBLEM : COMPARED_CASES, example),
-    )
+    const today = perform(runToday(run.model, scenario, example))
     return lines.map(([line, settings, measure]) => {
-      const moves = perform(baseline.compare(withSettings(scenario, settings)))
-      expect(
-        moves.filter(({ isWorse }) => !isWorse).map(({ id }) => id),
-        line,
-      ).toContain(measure)
+      const judged = perform(judgeOption(today, { scenario: withSettings(scenario, settings) }, [measure]))
+      const [was, is] = judged.find(({ id }) => id === measure).cells
+      // A rare problem gets no mark, so it counts too if the change removes it.
+      const isGone = was.distribution.harmed.length > 0 && is.distribution.harmed.length === 0
+      expect(is.mark === 'better' || isGone, `${line}: ${was.text.figure} → ${is.text.figure}`).toBe(true)
       return line
     })
   })

@@ -2,10 +2,15 @@ import { Readable } from 'node:stream'
 import type { CaseBudget } from '../../src/analysis/trials/budget.ts'
 import { PLAIN_SCREEN } from '../../src/base/core/text/terminal.ts'
 import { runCommandLine } from '../../src/entry/cli/commands.ts'
+import { WITHOUT_TABLES } from './advice.ts'
 import { unwrapped } from './unwrapped.ts'
 
 /** Runs `timeout-lab` in this process, with `input` as stdin. By default, it has the full budget of cases. */
-export async function command(line: string | string[], input: string | Uint8Array = '', budget?: CaseBudget) {
+export async function command(
+  line: string | string[],
+  input: string | Uint8Array = '',
+  budget: CaseBudget = WITHOUT_TABLES,
+) {
   const [out, messages, progress]: string[][] = [[], [], []]
   const terminal = {
     screen: PLAIN_SCREEN,

@@ -9,7 +9,7 @@ import {
   type Configuration,
   defaultAssumptions,
 } from '../../src/tools/doctor/check.ts'
-import { withTradeOffs } from '../../src/tools/doctor/sentences.ts'
+import { withCaveat } from '../../src/tools/doctor/sentences.ts'
 import { withChanges } from '../../src/tools/doctor/trial.ts'
 import { unitCheck } from '../../src/tools/doctor/units.ts'
 import { doctors } from './labParts.ts'
@@ -45,7 +45,7 @@ export async function examine(id: string, config: Configuration): Promise<CheckR
   let outcome: CheckResult | undefined
   for (const check of checks.filter(({ components }) => components.includes(config.component)))
     outcome ??= perform(check.examine(config))
-  return outcome && withTradeOffs(outcome)
+  return outcome && withCaveat(outcome)
 }
 
 /** `acks=all -retries`, where `-` removes a key. A step outside the file comes first. Empty without a fix. */

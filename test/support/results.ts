@@ -1,7 +1,7 @@
 // Result helpers that work for any lab.
 
 import { expect } from 'vitest'
-import { withAdvice } from '../../src/analysis/advice/whatToSet.ts'
+import { findAdvice } from '../../src/analysis/advice/whatToSet.ts'
 import { drawChoice } from '../../src/analysis/answer/drawChoice.ts'
 import { chooseDrawnRun } from '../../src/analysis/answer/drawnRun.ts'
 import { headlineText } from '../../src/analysis/answer/headline.ts'
@@ -39,11 +39,11 @@ export const variantResult = (trace: Trace, scenario: Scenario, variant: number)
 export const detailsText = (scenario: Scenario, variant = 0) =>
   detailsOf(runOf(scenario), variant).map(toPlainText).join(' ')
 
-/** The run with its analysis. */
-export const analyzed = (run: Run, compared: Compared = comparedOf(run)): Run => ({
-  ...run,
-  analysis: perform(withAdvice(run, perform(testTable(run, compared)))),
-})
+/** The run with its analysis, and with advice that lacks its tables. */
+export function analyzed(run: Run, compared: Compared = comparedOf(run)) {
+  const tested = perform(testTable(run, compared))
+  return { ...run, analysis: tested.table, advice: perform(findAdvice(run, tested)) }
+}
 
 export const testedReason = (run: Run, compared = chooseCompared(run)) => reasonOf(withTable(run, compared), compared)
 

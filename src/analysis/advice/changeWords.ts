@@ -1,12 +1,12 @@
-// Puts a change that has been tried into the words of an advice: what to set, and what that costs.
+// Puts new values into the words of a proposal: what to set, and where.
 
 import { capitalize, formatList } from '../../base/core/text/grammar.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import { costOf } from '../causes/effects.ts'
-import type { Advice } from '../results/analysis.ts'
+import type { ProposedChange } from '../answer/proposal.ts'
 import {
   addsRacks,
   appliedOf,
+  applyValueChanges,
   librdkafkaClientOf,
   ownerOf,
   RACKS_CHANGE,
@@ -14,28 +14,25 @@ import {
   type ValueChange,
 } from '../results/applied.ts'
 import { describeValue } from '../results/headline/variantNames.ts'
-import { statedDrawbacksOf } from '../results/stated/move.ts'
-import type { MeasuredCost } from '../trials/fix.ts'
-import type { TriedChange } from './remedies/triedChange.ts'
-
-type MeasuredChange = TriedChange & { readonly costs: readonly MeasuredCost[] }
-type ChangeDescription = Pick<Advice, 'settings' | 'applied' | 'apply' | 'label' | 'costs'>
+import { listConditionsOf } from '../results/stated/move.ts'
 
 /** Matches a label that starts with a key, such as `acks=all`. */
 const STARTS_WITH_KEY = /^\S+=/
 
-/** Returns the parts of an advice that say what to set, and what that costs. */
-export function describeTriedChange({ scenario, settings, apply, costs }: MeasuredChange): ChangeDescription {
-  const label = formatList(settings.map((setting) => describeSetting(scenario, setting)))
-  const measuredCosts = costs.map(costOf)
-  // No run measures these costs. They are fixed sentences about a setting.
-  const statedCosts = statedDrawbacksOf(scenario, settings).map((text) => ({ text, measures: [] }))
+/** `changed` has the new values in its only variant. `notes` come before the conditions that the settings' texts state. */
+export function describeChange(
+  changed: Scenario,
+  settings: readonly ValueChange[],
+  notes: readonly (string | undefined)[] = [],
+): ProposedChange {
+  const label = formatList(settings.map((setting) => describeSetting(changed, setting)))
+  const sentences = new Set([...notes, ...listConditionsOf(changed, settings)].filter(Boolean))
   return {
     settings,
-    applied: appliedOf(scenario, settings),
-    apply,
+    applied: appliedOf(changed, settings),
+    apply: (scenario, variant) => applyValueChanges(scenario, variant, settings),
     label: STARTS_WITH_KEY.test(label) ? label : capitalize(label),
-    costs: [...measuredCosts, ...statedCosts],
+    note: [...sentences].join(' ') || undefined,
   }
 }
 

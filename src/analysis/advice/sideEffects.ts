@@ -10,14 +10,11 @@ import { componentOf } from '../../base/scenario/labs.ts'
 import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
 import { switchNamed } from '../../base/scenario/switches.ts'
 import { keyInForce } from '../causes/changes.ts'
-import type { Advice } from '../results/analysis.ts'
+import { applyValueChanges, type ValueChange } from '../results/applied.ts'
 
 /** Returns sentences about the side effects of an advice, or undefined if there are none. `before` has one variant. */
-export function describeSideEffects(
-  before: Scenario,
-  { settings, apply }: Pick<Advice, 'settings' | 'apply'>,
-): string | undefined {
-  const after = apply(before, 0)
+export function describeSideEffects(before: Scenario, settings: readonly ValueChange[]): string | undefined {
+  const after = applyValueChanges(before, 0, settings)
   // A setting has the id of its input, and the key of the variant's release or client. They can differ.
   const advisedIds = settings.flatMap(({ input, id }) => [input.id, id])
   const isAdvised = (input: Input): boolean =>

@@ -1,41 +1,34 @@
-// Finds the entries of "What to set": the changes that runs confirm, each with its effect and its cost.
+// Finds the entries of "What to set": the changes that runs confirm.
 //
 // For example, records fail while a broker is paused, and the lab suggests a longer delivery timeout. That remedy is
-// tried with one value after another, and the first that works gives an entry such as "Delivery timeout 60 s" with the
-// result that no records fail.
+// tried with one value after another, and the first that works gives an entry such as "Delivery timeout 60 s".
 
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
+import type { Advice } from '../answer/proposal.ts'
 import { listOtherDefault } from '../causes/changes.ts'
 import type { TestedTable } from '../causes/testTable.ts'
 import type { VariantTest } from '../causes/variantTest.ts'
-import type { Advice, Analysis, VariantAnswer } from '../results/analysis.ts'
+import type { VariantAnswer } from '../results/analysis.ts'
 import { ownerOf } from '../results/applied.ts'
 import { compareReadings, rankEnding, thresholds } from '../results/compare.ts'
 import { isBad } from '../results/measures.ts'
 import { ownRunOf } from '../results/outcomes/tableRuns.ts'
 import type { Remedy } from '../results/remedy.ts'
 import type { Run } from '../results/run.ts'
-import { Baseline } from '../trials/compare.ts'
 import { faultsOf } from '../trials/faults.ts'
 import { findAvoidingOption } from './problems/avoid.ts'
-import {
-  COMPARED_CASES,
-  type ConfirmedChange,
-  confirmRemedies,
-  isDrastic,
-  type RemedySearch,
-} from './problems/confirm.ts'
-import { buildEntries } from './problems/entries.ts'
+import { type ConfirmedChange, confirmRemedies, isDrastic, type RemedySearch } from './problems/confirm.ts'
+import { findLine, rateChange, readMarkedRuns, writeAdvice } from './problems/entries.ts'
 import { orderByGain } from './problems/order.ts'
 import { findReducingOption } from './problems/reduce.ts'
 import { findSoonerError } from './problems/soonerError.ts'
+import { runToday, type TodaysRuns } from './problems/today.ts'
 import { remediesFor } from './remedies/causeRemedies.ts'
 import { deadlineRemedies, newSettingRemedies, upgradeRemedies } from './remedies/resultRemedies.ts'
 import { adviceForRequirements } from './requirements/searchedAdvice.ts'
-import { describeSideEffects } from './sideEffects.ts'
 
 /** The variant that gets advice. */
 type AdviceRequest = {
@@ -45,8 +38,7 @@ type AdviceRequest = {
   readonly scenario: Scenario
   /** The causes that were found for its results. `explanations` has them by measure, with the main one first. */
   readonly answer: VariantAnswer
-  /** One trial of the unchanged variant for each case. The first has the case of the run on the screen. */
-  readonly baseline: Baseline
+  readonly today: TodaysRuns
   /** The id of the headline's measure. */
   readonly mainMeasure: string
 }
@@ -59,8 +51,6 @@ type Findings = {
   readonly usualRemedies: readonly Remedy[]
 }
 
-/** If only some runs have the problem, it takes more cases to see what helps them. */
-const CASES_FOR_RARE_PROBLEM = 36
 /** The place of a change that goes before all remedies in their order. */
 const FIRST_PLACE = -1
 
@@ -68,89 +58,62 @@ const FIRST_PLACE = -1
 function* adviceFor(run: Run, variant: number, answer: VariantAnswer): Experiment<Advice[]> {
   const scenario = withOnlyVariant(run.scenario, variant)
   // If the user has set requirements that the variant misses, a change that meets them replaces the usual advice.
-  let entries = yield* adviceForRequirements(run.model, scenario, run.scenario.requirements ?? [])
-  if (entries.length === 0) entries = yield* adviceForProblems(run, variant, answer)
-  return entries.map((advice) => withSideEffects(advice, scenario))
-}
-
-function withSideEffects(advice: Advice, scenario: Scenario): Advice {
-  const notes = [advice.note, describeSideEffects(scenario, advice)].filter(Boolean)
-  return { ...advice, note: notes.length > 0 ? notes.join(' ') : undefined }
+  const forRequirements = yield* adviceForRequirements(run.model, scenario, run.scenario.requirements ?? [])
+  return forRequirements ? [forRequirements] : yield* adviceForProblems(run, variant, answer)
 }
 
 /** Returns the confirmed remedies for the problems of a variant, the best first. */
 function* adviceForProblems(run: Run, variant: number, answer: VariantAnswer): Experiment<Advice[]> {
   const scenario = withOnlyVariant(run.scenario, variant)
-  // `sometimes` is a problem that only some cases have. It is hidden if the run on the screen is not one of them. Its
-  // `example` is a case that has the problem, so the baseline must include that case.
+  // `sometimes` is a problem that only some cases have. It is hidden if the run on the screen is not one of them.
   const hiddenProblem = answer.sometimes?.isShown ? undefined : answer.sometimes
-  const caseCount = hiddenProblem ? CASES_FOR_RARE_PROBLEM : COMPARED_CASES
-  const baseline = yield* Baseline.of(run.model, scenario, caseCount, hiddenProblem?.example)
+  const today = yield* runToday(run.model, scenario, hiddenProblem?.example)
 
   const [firstMeasure] = Object.keys(answer.explanations)
-  const isShownRunBad = isBad(baseline.runs[0]?.readings[firstMeasure])
+  const isShownRunBad = isBad(today.runs[0]?.readings[firstMeasure])
   // The advice is about the hidden problem only if the main result on the screen is fine.
   const mainMeasure = hiddenProblem && !isShownRunBad ? hiddenProblem.id : firstMeasure
-  const request: AdviceRequest = { run, variant, scenario, answer, baseline, mainMeasure }
+  const request: AdviceRequest = { run, variant, scenario, answer, today, mainMeasure }
 
   const findings = yield* findChanges(request)
   if (findings.changes.length === 0) return []
   const findPlace = (change: ConfirmedChange): number => placeByPreference(change, findings, request)
   const changes = findings.changes.toSorted((a, b) => findPlace(a) - findPlace(b))
-  const entries = yield* buildEntries(changes, { run, variant, baseline, mainMeasure, firstMeasure, hiddenProblem })
-  return orderByGain(entries).map(({ advice }) => advice)
+  const rated = changes.map((change) => ({ ...rateChange(change, mainMeasure, firstMeasure), change }))
+  return orderByGain(rated).map(({ change }) => writeAdvice(run, scenario, change))
 }
 
 /** Tries the remedies in rounds, from the usual ones to the last resorts. Each round adds to the confirmed changes. */
-function* findChanges({ run, variant, scenario, answer, baseline, mainMeasure }: AdviceRequest): Experiment<Findings> {
+function* findChanges({ run, variant, scenario, answer, today, mainMeasure }: AdviceRequest): Experiment<Findings> {
   const usualRemedies = remediesFor(run.model, scenario, answer.explanations)
   // These remedies have unusually short timeouts, which expire before the limit at which a wait fails.
-  const fittedToDeadline = deadlineRemedies(baseline, answer)
+  const fittedToDeadline = deadlineRemedies(today, answer)
   const upgrades = upgradeRemedies(run, variant)
   // A value that removes a problem is looked for first, and then one that only makes it smaller.
   const searches = [findAvoidingOption, findReducingOption]
-  let changes = yield* confirmRemedies(baseline, usualRemedies, searches, [])
-  changes = yield* confirmRemedies(baseline, [...upgrades, ...fittedToDeadline], searches, changes)
+  let changes = yield* confirmRemedies(today, usualRemedies, searches, [])
+  changes = yield* confirmRemedies(today, [...upgrades, ...fittedToDeadline], searches, changes)
 
   // Nobody upgrades for a problem that a setting of the present release solves. So the settings of newer releases are
   // only tried if nothing was found, or only drastic changes, which affect the whole host or give up a guarantee.
   const problems = Object.keys(answer.explanations)
   const newSettings = changes.every(isDrastic) ? newSettingRemedies(run.model, scenario, problems) : []
-  changes = yield* confirmRemedies(baseline, newSettings, searches, changes)
+  changes = yield* confirmRemedies(today, newSettings, searches, changes)
 
   // If nothing helps, the application should at least get its error sooner.
   if (!changes.some(improvesOutcome)) {
-    const search = searchForSoonerError(mainMeasure)
-    changes = yield* confirmRemedies(baseline, [...usualRemedies, ...newSettings], [search], changes)
+    const search: RemedySearch = (...request) => findSoonerError(...request, mainMeasure)
+    changes = yield* confirmRemedies(today, [...usualRemedies, ...newSettings], [search], changes)
   }
-  // A timeout that fits a short deadline cannot outlast a slow link, which its entry says.
-  const expectedRemedies = [...usualRemedies, ...fittedToDeadline]
-  return {
-    changes: changes.filter((change) => expectedRemedies.includes(change.remedy) || !preventsRecovery(change)),
-    remedies: [...usualRemedies, ...fittedToDeadline, ...upgrades, ...newSettings],
-    usualRemedies,
-  }
-}
-
-/** Returns a search for a value with which a wait that cannot succeed at least fails sooner. */
-function searchForSoonerError(mainMeasure: string): RemedySearch {
-  return function* (baseline, remedy, listOptions) {
-    const change = yield* findSoonerError(baseline, remedy, listOptions, mainMeasure)
-    return change && { ...change, remedy }
-  }
+  return { changes, remedies: [...usualRemedies, ...fittedToDeadline, ...upgrades, ...newSettings], usualRemedies }
 }
 
 /** Returns whether a change removes its problem, or lets a wait end in a better way, such as a success instead of an error. */
-function improvesOutcome({ move }: ConfirmedChange): boolean {
-  return move.is.value === 0 || rankEnding(move.is) < rankEnding(move.was)
-}
-
-/**
- * Returns whether a wait no longer ends with a change, under any of the faults that its costs are measured with. A
- * reading with `atLeast` is a wait that was still going on when its run ended.
- */
-function preventsRecovery({ costs }: ConfirmedChange): boolean {
-  return costs.some(({ moves }) => moves.some(({ was, is }) => is.atLeast && !was.atLeast))
+function improvesOutcome(change: ConfirmedChange): boolean {
+  const line = findLine(change, change.measure)
+  if (!line || change.verified) return true
+  const [was, is] = readMarkedRuns(line)
+  return !is?.value || rankEnding(is) < rankEnding(was)
 }
 
 /** Returns a number that is lower for a preferred change. This order decides between changes with similar gains. */
@@ -182,18 +145,18 @@ function placeByPreference(change: ConfirmedChange, findings: Findings, request:
 
 /** Returns whether the worst case of a measure is clearly better with one change than with another. */
 function hasBetterWorstCase(change: ConfirmedChange, other: ConfirmedChange, measureId: string): boolean {
-  // `after` has the readings of all cases with the change, from the smallest to the largest.
-  const worst = change.moves.find(({ id }) => id === measureId)?.after.at(-1)
-  const otherWorst = other.moves.find(({ id }) => id === measureId)?.after.at(-1)
+  const [worst, otherWorst] = [change, other].map(
+    (each) => findLine(each, measureId)?.cells[1]?.distribution.runs.at(-1)?.reading,
+  )
   if (!worst || !otherWorst) return false
   const measure = labOf(change.scenario).measures[measureId]
   return compareReadings(measure, otherWorst, worst, thresholds.otherCase) === 'better'
 }
 
-/** Returns the analysis with what to set. The advice is about the scenario, whichever of its runs is drawn. */
-export function* withAdvice(run: Run, { table, variants }: TestedTable): Experiment<Analysis> {
+/** Returns what to set in each variant, without the tables. It is about the scenario, whichever of its runs is drawn. */
+export function findAdvice(run: Run, { table, variants }: TestedTable): Experiment<Advice[][]> {
   function* adviceOf(test: VariantTest | undefined, index: number): Experiment<Advice[]> {
     return test ? yield* adviceFor(ownRunOf(run), index, table.answers[index]) : []
   }
-  return { ...table, advice: yield* together(variants.map(adviceOf)) }
+  return together(variants.map(adviceOf))
 }

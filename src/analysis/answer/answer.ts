@@ -24,6 +24,7 @@ import { leadOf } from './lead.ts'
 import type { JudgedLine } from './lines.ts'
 import { chooseMainLines, chooseMarkedLines, judgeLines } from './lines.ts'
 import { toAnswerLine } from './plainLine.ts'
+import type { Advice } from './proposal.ts'
 import { foldLongTable, type SituationRow, withoutRepeats } from './rows.ts'
 import type { SituationRuns } from './situationRuns.ts'
 import { catalogOf, listChangedIds, listSituations, NO_FAULT, OWN, type Situation } from './situations.ts'
@@ -35,6 +36,8 @@ export type AnsweredRun = Run & {
   readonly comparison?: Answer | undefined
   /** For an edited example: the scenario with the variants Before and After, and its answer. */
   readonly edit?: { readonly scenario: Scenario; readonly answer: Answer } | undefined
+  /** What to set in each variant, the best first. */
+  readonly advice?: readonly (readonly Advice[])[] | undefined
 }
 
 /** What a table is about. */

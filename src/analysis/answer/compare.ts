@@ -2,24 +2,35 @@
 
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
+import { sampleRun } from '../causes/sampleRun.ts'
+import { withOnlyTable } from '../results/analysis.ts'
 import { rowNameOf } from '../results/outcomes/rowNames.ts'
 import type { Run } from '../results/run.ts'
+import { type CaseBudget, FULL_BUDGET } from '../trials/budget.ts'
 import { buildAnswer, ownRunsOf, subjectOf, type TableSubject } from './answer.ts'
 import { runSituation, type SituationRuns } from './situationRuns.ts'
 import { listSituations } from './situations.ts'
 import { withStatedTexts } from './statedTexts.ts'
-import type { Answer } from './types.ts'
+import type { Answer, AnswerVerdict } from './types.ts'
 import { withWhy } from './why.ts'
 
 /** The events that each column may take in all situations together. A cluster of the usual size needs a third to a half of them. */
 const EVENTS_PER_COLUMN = 4_500_000
 
 type OnAnswer = (answer: Answer) => void
+type TableOptions = { readonly onAnswer?: OnAnswer | undefined; readonly budget?: CaseBudget | undefined }
 
 /** Returns the answer to the user's comparison. `run` must have the runs of its table. `onAnswer` gets each earlier state. */
 export function* answerComparison(run: Run, onAnswer?: OnAnswer): Experiment<Answer> {
   const subject = subjectOf(run, [])
-  return yield* completeAnswer(subject, [ownRunsOf(run, subject)], onAnswer)
+  return yield* withWhy(subject, yield* completeAnswer(subject, [ownRunsOf(run, subject)], { onAnswer }))
+}
+
+/** Returns the gain and the cost of the only option of a comparison. `ownRun` is the run of its scenario as it is. */
+export function* judgeProposal(ownRun: Run, options: TableOptions = {}): Experiment<AnswerVerdict> {
+  const run = { ...ownRun, analysis: withOnlyTable((yield* sampleRun(ownRun)).tableRuns) }
+  const subject = subjectOf(run, [])
+  return (yield* completeAnswer(subject, [ownRunsOf(run, subject)], options)).verdicts[0]
 }
 
 /** Returns the answer to the edit of an example. `comparison` has the variants Before and After (editComparison.ts). */
@@ -39,17 +50,18 @@ export function* answerEdit(run: Run, comparison: Scenario, onAnswer?: OnAnswer)
     hasOwnRuns: true,
     nameOf: (id) => rowNameOf(run, id),
   }
-  return yield* completeAnswer(subject, [], onAnswer)
+  return yield* completeAnswer(subject, [], { onAnswer })
 }
 
 function* completeAnswer(
   subject: TableSubject,
   known: readonly SituationRuns[],
-  onAnswer?: OnAnswer,
+  { onAnswer, budget: { shareOfEvents } = FULL_BUDGET }: TableOptions,
 ): Experiment<Answer> {
   const { model, situations, doubts } = subject
   const variants = subject.variants.map((variant, column) => (doubts[column] ? undefined : variant))
-  const budget = { events: EVENTS_PER_COLUMN * variants.filter((variant) => variant !== undefined).length }
+  const columnCount = variants.filter((variant) => variant !== undefined).length
+  const budget = { events: shareOfEvents * EVENTS_PER_COLUMN * columnCount }
   const tested = [...known]
   for (const situation of situations.slice(known.length)) {
     onAnswer?.(buildAnswer(subject, tested))
@@ -57,5 +69,5 @@ function* completeAnswer(
   }
   const answer = withStatedTexts(subject.scenario, buildAnswer(subject, tested))
   onAnswer?.(answer)
-  return subject.kind === 'edit' ? answer : yield* withWhy(subject, answer)
+  return answer
 }

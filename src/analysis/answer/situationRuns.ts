@@ -35,14 +35,14 @@ export type SituationRuns = {
 export type EventBudget = { events: number }
 
 /** The number of cases after each stage. Two cases would miss a loss that half of all runs have in one of four tries. */
-const CASES_BY_STAGE = [8, 24, 48]
+export const CASES_BY_STAGE = [8, 24, 48]
 /** A later stage is left out if a column would then take more events than this, so that other situations get theirs. */
 const MAX_EVENTS_PER_COLUMN = 250_000
 /** The last stage is run only for a lead of this many standard deviations, which twice the cases can confirm. */
 const PROMISING_LEAD = 1.5
 
 /** `variants` has the variant of each column, or undefined for a column that is not tested. The first is tested. */
-export function* runSituation(
+export function runSituation(
   model: LabModel,
   situation: Situation,
   variants: readonly (number | undefined)[],
@@ -50,10 +50,26 @@ export function* runSituation(
 ): Experiment<SituationRuns> {
   const { scenario } = situation
   const allCases = listSharedCases(model, scenario, Math.max(...CASES_BY_STAGE))
-  const runs = variants.map((): RepeatedRun[] => [])
-  const sides = [...variants.entries()]
-    .filter((entry): entry is [number, number] => entry[1] !== undefined)
-    .map(([column, variant]) => ({ runs: runs[column], cases: new Cases(model, variantAlone(scenario, variant)) }))
+  const columns = variants.map((variant) =>
+    variant === undefined ? undefined : new Cases(model, variantAlone(scenario, variant)),
+  )
+  const lineIds = labOf(scenario).lines.measures.map(({ id }) => id)
+  return runColumns(situation, columns, allCases, budget, lineIds)
+}
+
+/** Runs each column in the first of `allCases`, and in further ones while one of the measures `askedIds` is open. */
+export function* runColumns(
+  situation: Situation,
+  columns: readonly (Cases | undefined)[],
+  allCases: readonly Case[],
+  budget: EventBudget,
+  askedIds: readonly string[],
+): Experiment<SituationRuns> {
+  const { scenario } = situation
+  const runs = columns.map((): RepeatedRun[] => [])
+  const sides = [...columns.entries()]
+    .filter((entry): entry is [number, Cases] => entry[1] !== undefined)
+    .map(([column, cases]) => ({ runs: runs[column], cases }))
   let triedCount = 0
   let spentEvents = 0
 
@@ -89,7 +105,9 @@ export function* runSituation(
   for (const count of laterCounts) {
     const isAffordable = canAfford(count) && estimateEvents(count) <= MAX_EVENTS_PER_COLUMN * sides.length
     const isLastStage = count === laterCounts.at(-1)
-    if (!isAffordable || !sides.slice(1).some((side) => isOpen(scenario, runs[0], side.runs, isLastStage))) break
+    const isOpenIn = (option: readonly RepeatedRun[]): boolean =>
+      isOpen(scenario, askedIds, pairCases(scenario, runs[0], option), isLastStage)
+    if (!isAffordable || !sides.slice(1).some((side) => isOpenIn(side.runs))) break
     yield* runUpTo(count)
   }
   const isOpenEverywhere = sides.every((side) => side.runs.every(({ end }) => !end?.isSettled))
@@ -142,18 +160,12 @@ const judgeInCatalog = (scenario: Scenario, id: string, cases: readonly CasePair
   judge(scenario, id, cases, [id])
 
 /** Returns whether more cases could change a line. */
-function isOpen(
-  scenario: Scenario,
-  today: readonly RepeatedRun[],
-  option: readonly RepeatedRun[],
-  needsLead: boolean,
-): boolean {
-  const cases = pairCases(scenario, today, option)
-  return labOf(scenario).lines.measures.some(({ id, class: measureClass }) => {
+function isOpen(scenario: Scenario, ids: readonly string[], cases: readonly CasePair[], needsLead: boolean): boolean {
+  return ids.some((id) => {
     const judgment = judgeInCatalog(scenario, id, cases)
     if (isMark(judgment)) return judgment.isOfSomeRuns && !needsLead
     if (isUndecided(scenario, id, cases)) return true
-    if (measureClass === 'means') return false
+    if (labOf(scenario).lines.measures.some((line) => line.id === id && line.class === 'means')) return false
     const { better, worse } = countWideChangesIn(scenario, id, cases)
     if (needsLead) return Math.abs(better - worse) > PROMISING_LEAD * Math.sqrt(better + worse)
     return better + worse > 0 || differsInTypicalRun(scenario, id, cases)

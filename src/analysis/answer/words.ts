@@ -128,3 +128,16 @@ export function describeFoldedSituations(answer: Answer): string[] {
   ]
   return sentences.filter((sentence): sentence is string => Boolean(sentence))
 }
+
+const TESTING = { kind: 'testing' } as const
+
+/** Returns the lines of a piece of advice. Until its table has a verdict, they say that it is being tested. */
+export const listProposalLines = (
+  verdict: AnswerVerdict = { column: 1, gain: TESTING, cost: TESTING },
+): VerdictLine[] => listVerdictLines({ verdicts: [verdict], columns: [] })
+
+/** Returns a line for an output without its table, and without a period: `Cost: Records fail: 0 → 3, if … (1 more cost in the table)`. */
+export function formatProposalLine(line: VerdictLine): string {
+  const more = describeMoreCosts(line)
+  return `${line.label}: ${formatVerdictText(line)}${more && ` (${more})`}`
+}

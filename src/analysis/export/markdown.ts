@@ -3,9 +3,12 @@
 import { formatList } from '../../base/core/text/grammar.ts'
 import { joinRichText } from '../../base/core/text/richText.ts'
 import { isOwnSystem } from '../../base/scenario/findPreset.ts'
+import { encode } from '../../base/scenario/link/link.ts'
+import type { Scenario } from '../../base/scenario/scenario.ts'
 import { answerOfAllVariants } from '../answer/answer.ts'
+import type { Advice } from '../answer/proposal.ts'
 import type { Answer } from '../answer/types.ts'
-import type { Advice } from '../results/analysis.ts'
+import { formatProposalLine, listProposalLines } from '../answer/words.ts'
 import { writtenTextsOf } from '../results/explanations/lines.ts'
 import { changePrefix } from '../results/headline/earlierFigure.ts'
 import { variantName } from '../results/headline/variantNames.ts'
@@ -32,19 +35,20 @@ export function toMarkdownCard(snapshot: Snapshot): string {
   const { url, date } = snapshot
   const summary = summaryOf(snapshot)
   const answer = answerOfAllVariants(snapshot)
+  const advice = snapshot.advice?.[0] ?? []
   const caveats = summary.notes.filter((note) => note.id === COVERAGE || isCaveat(note)).map(({ text }) => text)
   const blocks = [
     ...(snapshot.comparison ? listComparisonBlocks(answer, summary) : listRunBlocks(snapshot, answer, summary)),
     paragraph(...joinRichText(caveats, ' ')),
     // The reader of a comparison is asked about one change, and not about others.
-    ...(summary.names.length === 1 ? listAdviceBlocks(snapshot.analysis?.advice?.[0] ?? []) : []),
+    ...(summary.names.length === 1 ? listAdviceBlocks(advice) : []),
     paragraph(describeSetup(snapshot, answer)),
     cardFooter(snapshot.comparison ? 'Open this comparison' : 'Open this run', ownRunOf(snapshot).scenario, date),
   ]
-  return blocksToMarkdown(
-    blocks,
-    inlineTargets(() => url),
-  )
+  const isOfAdvice = (scenario: Scenario): boolean => advice.some(({ comparison }) => comparison === scenario)
+  const urlOf = (scenario: Scenario): string | undefined =>
+    isOfAdvice(scenario) ? url?.replace(/#.*/, `#${encode(scenario)}`) : url
+  return blocksToMarkdown(blocks, inlineTargets(urlOf))
 }
 
 const listComparisonBlocks = (answer: Answer, { title }: Summary): Block[] => [
@@ -110,13 +114,15 @@ function describeEarlierResults(run: Snapshot): string {
   return results.length > 0 ? `${rowNameOf(run, id)}, in one run: ${formatList(results)}.` : ''
 }
 
-function adviceItem({ applied, result, note, costs }: Advice): ListItem {
+function adviceItem({ applied, verdict, note, comparison }: Advice): ListItem {
   const changes = applied.flatMap(({ heading, lines, syntax }): Block[] =>
     lines.length > 0 ? [paragraph(heading), { kind: 'code', syntax, lines }] : [paragraph(heading)],
   )
-  const effects = [`${result}.`, note ?? [], costs.map(({ text }) => `Drawback: ${text}`)].flat()
+  const effects = listProposalLines(verdict).map((line) => `${formatProposalLine(line)}.`)
+  if (note) effects.push(note)
   return {
     text: [applied[0].heading],
+    links: comparison ? [{ label: 'Open its table', scenario: comparison }] : [],
     blocks: [...changes.slice(1), { kind: 'list', items: effects.map((text) => ({ text: [text] })) }],
   }
 }

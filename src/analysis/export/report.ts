@@ -11,14 +11,7 @@ import { headlineText } from '../answer/headline.ts'
 import { headlineOf } from '../answer/lead.ts'
 import type { Answer } from '../answer/types.ts'
 import { formatVerdicts } from '../answer/words.ts'
-import {
-  type Advice,
-  type Analysis,
-  inCase,
-  type Spread,
-  type VariantAnswer,
-  withRunHeld,
-} from '../results/analysis.ts'
+import { type Analysis, inCase, type Spread, type VariantAnswer, withRunHeld } from '../results/analysis.ts'
 import { writtenTextsOf } from '../results/explanations/lines.ts'
 import { shortResultsOf } from '../results/headline/shortResults.ts'
 import { variantName } from '../results/headline/variantNames.ts'
@@ -36,6 +29,7 @@ import type { Run } from '../results/run.ts'
 import { notableEvents } from '../results/story/notableEvents.ts'
 import { detailsOf } from '../results/text/details.ts'
 import { namedPartsOf } from '../results/waits/measuredParts.ts'
+import { adviceReportOf } from './changeReport.ts'
 import { reasonOf } from './reason.ts'
 import { checkOf } from './resultCheck.ts'
 import { outcomesReportOf, situationReportsOf } from './tableReport.ts'
@@ -93,6 +87,7 @@ export function reportOf(drawnRun: AnsweredRun, { events }: ReportOptions = {}):
       ...(drawnRun.chosenCase && { drawnMeasures: measureReportsOf(scenario, withOpenCounts(drawnRun, index)) }),
       ...statusReportOf(run, index),
       ...(run.analysis && analysisReportOf(run.analysis, index, findSpread(run, index, chooseMainMeasure(run)))),
+      ...(run.analysis && { changes: (drawnRun.advice?.[index] ?? []).map(adviceReportOf) }),
       settled: isOutcomeKnown(run, index),
       ...(longer &&
         endsTooEarly(run) && {
@@ -179,29 +174,16 @@ function withRunDetails(run: Run, variant: number, measures: MeasureReports): Me
 }
 
 function analysisReportOf(
-  { answers, advice }: Analysis,
+  { answers }: Analysis,
   variant: number,
   spread: Spread | undefined,
-): Pick<VariantReport, 'cause' | 'spread' | 'changes'> {
+): Pick<VariantReport, 'cause' | 'spread'> {
   const { explanations } = answers[variant]
-  const changes = advice?.[variant] ?? []
   return {
     cause: Object.values(explanations)[0]?.cause ?? { kind: 'none', inputs: [] },
     ...(spread && { spread }),
-    changes: changeReportsOf(changes),
   }
 }
-
-export const changeReportsOf = (changes: readonly Advice[]): NonNullable<VariantReport['changes']> =>
-  changes.map(({ label, result, verified, settings, applied, note, costs }) => ({
-    change: normalizeSpaces(label),
-    result: normalizeSpaces(result),
-    ...(verified && { advice: normalizeSpaces(verified) }),
-    set: Object.fromEntries(settings.map(({ id, to }) => [id, to])),
-    applied: applied.map(({ owner, lines }) => ({ by: owner, lines })),
-    ...(note && { note }),
-    ...(costs.length > 0 && { cost: normalizeSpaces(costs.map(({ text }) => text).join(' ')) }),
-  }))
 
 function resultReportOf(result: VariantResult, short: ShortResult, details: readonly RichText[]): ResultReport {
   return {

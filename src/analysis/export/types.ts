@@ -103,7 +103,11 @@ export type VariantReport = {
     /** Who sets it, such as `consumers`, and the lines for that configuration. An upgrade or a change of the design has none. */
     readonly applied?: readonly { readonly by: string; readonly lines: readonly string[] }[]
     readonly note?: string
+    /** The gain and the cost in the table that compares the change with today. In a review, the first change has those of all. */
+    readonly gain?: string
     readonly cost?: string
+    /** The fragment that opens that table, with its `#`. */
+    readonly table?: string
   }[]
   /** Present if Kafka would not start a client of this variant, with the reason. The measures ignore that. */
   readonly rejection?: string

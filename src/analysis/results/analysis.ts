@@ -1,4 +1,4 @@
-// What many runs show about a scenario: the cause of each result, the role of chance, and what to set.
+// What many runs show about a scenario: the cause of each result, and the role of chance.
 
 import type { Reading, Readings } from '../../base/core/measure.ts'
 import { code, type RichText } from '../../base/core/text/richText.ts'
@@ -8,7 +8,6 @@ import type { Measurement } from '../../base/runs/trial.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'
 import { limits } from '../../base/scenario/limits.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
-import type { Applied, ValueChange } from './applied.ts'
 
 /**
  * `fault`: the result needs a fault, or follows its length. `setting`: a Kafka setting decides it.
@@ -18,35 +17,6 @@ export type Cause = { readonly kind: 'setting' | 'fault' | 'input' | 'none'; rea
 
 /** The values of a measure over seeds and fault times. */
 export type Spread = { readonly runs: number; readonly min: number; readonly median: number; readonly max: number }
-
-/** A sentence about what gets worse, the ids of those measures, and the run that shows it, if there is one. */
-export type Cost = { readonly text: string; readonly measures: readonly string[]; readonly scenario?: Scenario }
-
-/** An entry of What to set. */
-export type Advice = {
-  readonly settings: readonly ValueChange[]
-  /** The same change as an operator applies it. */
-  readonly applied: readonly Applied[]
-  /** `Delivery timeout 60 s`. */
-  readonly label: string
-  /** The id of the measure that improves, and a requirement for a sweep. */
-  readonly measure: string
-  readonly requirement: string
-  /** What improves: `Benefit: writes stop for 7.6 s instead of 10 s`. */
-  readonly result: string
-  /** The same with only its first measure, for where there is little room. */
-  readonly shortResult: string
-  /** True if nothing improves. `result` then says why the change is proposed, as in `This change adds a safety margin`. */
-  readonly lacksBenefit?: boolean
-  /** A case that shows it, if the run on the screen lacks the problem. */
-  readonly example?: ShownCase | undefined
-  /** A sentence about what it leaves open. */
-  readonly note?: string | undefined
-  /** If it avoids the problem: a sentence about its test. */
-  readonly verified?: string
-  readonly costs: readonly Cost[]
-  apply(scenario: Scenario, variant: number): Scenario
-}
 
 /** What decides a result. With a `key`, it is a setting or a sysctl, and `text` is its value if that is a time. */
 export type DecidingInput = {
@@ -190,7 +160,6 @@ export type Analysis = {
     /** Whether the seed decides the outcome of a compared variant, or which of them does better. */
     readonly chanceDecides: boolean
   }
-  readonly advice?: readonly (readonly Advice[])[]
 }
 
 /** Returns the first part of an analysis, which has no causes yet. */

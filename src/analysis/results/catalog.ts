@@ -1,14 +1,23 @@
 // A lab's catalog lists what can happen to a system: its usual failures, and harmless delays. Every timeout trades one of
-// these situations for another, so a change is tried in all of them (answer/README.md). Times are in ms.
+// these situations for another, so a change is tried in all of them (answer/README.md). The review and Choose a timeout take their
+// faults from the same entries, with parameters of their own. Times are in ms.
 
+import { assert } from '../../base/core/assert.ts'
 import { formatPreciseDuration } from '../../base/core/text/duration.ts'
-import { lowerFirst } from '../../base/core/text/grammar.ts'
 import type { Fault } from '../../base/scenario/faults.ts'
 import type { Scenario, World } from '../../base/scenario/scenario.ts'
-import type { Present, UsualFault } from './remedy.ts'
+import type { Present } from './remedy.ts'
 
 /** When a situation starts, how long it lasts, and which node it hits. Without `lengthMs`, it has no end. */
-export type SituationParameters = { readonly at: number; readonly lengthMs?: number; readonly node: number }
+export type SituationParameters = {
+  readonly at: number
+  readonly lengthMs?: number | undefined
+  readonly node: number
+  /** For a situation with one fault: its further fields, such as its zone, in place of the usual ones. */
+  readonly fields?: Partial<Fault>
+  /** For a situation with two steps: how long the first lasts before the second begins. */
+  readonly firstStepMs?: number
+}
 
 /** What a situation replaces in a scenario's world. */
 export type SituationWorld = Partial<World> & Pick<World, 'faults'>
@@ -31,10 +40,6 @@ export type CatalogEntry = {
   readonly needsChange?: true
   /** It has two faults at once, which is rarer than either. */
   readonly isDouble?: true
-  /** If advice is tried in this situation: the id of the measure that shows a drawback best. */
-  readonly drawback?: string
-  /** Nothing can succeed in it, so its only drawback is a later error. */
-  readonly endsInError?: true
 }
 
 export type Catalog = {
@@ -49,7 +54,7 @@ export type Catalog = {
 /** Returns a `worldFor` with one fault. */
 export const oneFault =
   (kind: string, fields: Partial<Fault> = {}): CatalogEntry['worldFor'] =>
-  (parameters) => ({ faults: [faultWith(kind, parameters, fields)] })
+  (parameters) => ({ faults: [faultWith(kind, parameters, parameters.fields ?? fields)] })
 
 /** Returns a `worldFor` with the same fault on each node of a system. */
 export const faultOnEachNode =
@@ -65,18 +70,16 @@ export function faultWith(kind: string, parameters: SituationParameters, fields:
 export const labelOfEntry = (entry: CatalogEntry, { lengthMs = 0 }: SituationParameters): string =>
   entry.describe(formatPreciseDuration(lengthMs))
 
-/** An entry with its usual parameters. `fault` is the first of its world. */
-export type UsualSituation = UsualFault & Pick<CatalogEntry, 'endsInError'> & { readonly world?: SituationWorld }
-
-/** Returns the situations in which advice is tried. */
-export function listUsualSituations(catalog: Catalog | undefined): UsualSituation[] {
-  const situations: UsualSituation[] = []
-  for (const entry of catalog?.entries ?? []) {
-    if (entry.drawback === undefined) continue
-    const world = entry.worldFor(entry.usual)
-    const label = lowerFirst(labelOfEntry(entry, entry.usual))
-    const situation = { label, world, fault: world.faults[0], measure: entry.drawback }
-    situations.push(entry.endsInError ? { ...situation, endsInError: true } : situation)
-  }
-  return situations
+/**
+ * Returns the world of an entry, with some parameters of the caller's own. A length of undefined means that it has no end.
+ * Throws if the catalog lacks the entry.
+ */
+export function worldOfEntry(
+  catalog: Catalog | undefined,
+  id: string,
+  own: Partial<SituationParameters> = {},
+): SituationWorld {
+  const entry = catalog?.entries.find((each) => each.id === id)
+  assert(entry !== undefined, `the catalog has no entry ${id}`)
+  return entry.worldFor({ ...entry.usual, ...own })
 }

@@ -38,6 +38,9 @@ export const thresholds = {
   otherCause: { factor: 10, ms: 5000 },
 } as const satisfies { readonly [purpose: string]: Threshold }
 
+/** Nobody notices a wait that stays below this. */
+export const NOTICED_MS = 1000
+
 /** `fails` says that a wait ends in an error. `atLeast` says that the run ended first, so `value` is a lower bound. */
 type Amount = Pick<Reading, 'value' | 'fails' | 'atLeast' | 'isEndless' | 'countedUntil'>
 

@@ -1,15 +1,10 @@
 // How a lab says what an operator can set. Runs decide whether it is offered. Times are in ms.
 
-import { formatPreciseDuration } from '../../base/core/text/duration.ts'
 import type { Value } from '../../base/kafka/settings/types.ts'
-import type { Fault } from '../../base/scenario/faults.ts'
 import type { Scenario, SwitchName } from '../../base/scenario/scenario.ts'
 
 /** By the id of the input. The first is the point of the change. The others are left out if the release lacks them. */
 export type RemedyValues = { readonly [id: string]: Value }
-
-/** `label` starts a sentence: `if the leader stops`. `measure` is the id of the one that shows its effect best. */
-export type UsualFault = { readonly label: string; readonly fault: Fault; readonly measure: string }
 
 /** A change that a lab suggests against a problem, with the values to try, such as a longer delivery timeout. */
 export type Remedy = {
@@ -42,8 +37,6 @@ export type Remedy = {
   readonly isLastResort?: boolean
   /** It is tried only if the tests name its input as a cause. */
   readonly onlyIfCause?: true
-  /** The fault that it makes worse, given its new value. */
-  exposes?(value: number): UsualFault
   /** A sentence that a user of the changed scenario must know, such as what the change leaves open. */
   noteFor?(changed: Scenario): string | undefined
 }
@@ -111,10 +104,3 @@ export const roundTimeUpTo = (ms: number): number => ROUND_TIMES.findLast((each)
 /** Returns the change that raises an input to `value`, unless it is higher already. `atMost` is the opposite. */
 export const atLeast = (now: Present, id: string, value: number): RemedyValues => ({ [id]: Math.max(now(id), value) })
 export const atMost = (now: Present, id: string, value: number): RemedyValues => ({ [id]: Math.min(now(id), value) })
-
-/** A fault of a given length. `label` ends before that length. */
-export const lasting = (label: string, kind: string, ms: number, measure: string, node = 0): UsualFault => ({
-  label: `${label} ${formatPreciseDuration(ms)}`,
-  fault: { kind, node, at: 5000, until: 5000 + ms, on: true },
-  measure,
-})

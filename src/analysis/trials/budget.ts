@@ -8,6 +8,8 @@
 export type CaseBudget = {
   /** Each limit on the events of a check is multiplied by this. */
   readonly shareOfEvents: number
+  /** Advice gets no table, and so no gain and no cost. */
+  readonly skipsTables?: true
 }
 
 export const FULL_BUDGET: CaseBudget = { shareOfEvents: 1 }

@@ -1,17 +1,17 @@
 import { useState } from 'react'
-import type { Advice } from '../../analysis/results/analysis.ts'
+import type { Advice } from '../../analysis/answer/proposal.ts'
 import { variantName } from '../../analysis/results/headline/variantNames.ts'
 import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import { formatCount } from '../../base/core/text/grammar.ts'
-import { limits } from '../../base/scenario/limits.ts'
 import { CopyButton } from '../controls/CopyButton.tsx'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { navigateToScenario } from '../state/addressBar.ts'
 import { useAnalysis, useRunCount } from '../state/analysis.ts'
+import { edit } from '../state/edits.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import { type StoredRun, useAppState } from '../state/state.ts'
-import { addChange, applyAdvice } from '../state/suggestedEdits.ts'
 import { selectedEvent } from '../state/view/view.ts'
+import { openFromEdit } from '../sweep/openRun.ts'
+import { ProposalVerdict } from './ProposalVerdict.tsx'
 import './why.css'
 
 type Props = { readonly run: StoredRun; readonly variant: number }
@@ -43,7 +43,7 @@ export function WhatToSet() {
 }
 
 function Entries({ run, variant }: Props) {
-  const changes = useAnalysis(({ analysis }) => analysis?.advice?.[variant])
+  const changes = useAnalysis(({ advice }) => advice?.[variant])
   const isCurrent = useAppState((state) => state.draft.scenario === run.scenario)
   const isTesting = useAnalysis((state) => state.isTesting)
   const isPlaying = useAppState((state) => state.playing)
@@ -65,22 +65,17 @@ function Entries({ run, variant }: Props) {
 }
 
 function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
-  const isShared = advice.settings.some(({ input }) => input.isShared)
+  const { comparison } = advice
   return (
     <li aria-label={advice.label}>
       <AdviceText advice={advice} />
-      {isShared && run.traces.length > 1 && <p className="quiet">Apply makes this change in all variants.</p>}
+      {!comparison && run.traces.length > 1 && <p className="quiet">Apply makes this change in all variants.</p>}
       <p className="what-to-set-actions">
-        <button type="button" onClick={() => applyAdvice(variant, advice)}>
+        <button type="button" onClick={() => edit((scenario) => advice.apply(scenario, variant))}>
           Apply
         </button>
-        {!isShared && (
-          <button
-            type="button"
-            className="link"
-            title={run.traces.length < limits.variants ? undefined : 'Replaces a variant that is not compared'}
-            onClick={() => addChange(run, variant, advice)}
-          >
+        {comparison && (
+          <button type="button" className="link" onClick={() => openFromEdit(comparison)}>
             Compare
           </button>
         )}
@@ -101,7 +96,7 @@ function Entry({ run, variant, advice }: Props & { readonly advice: Advice }) {
   )
 }
 
-/** A change with its owner, its lines, its result and its costs. */
+/** A change with its owner, its lines, its gain and its cost. */
 const AdviceText = ({ advice }: { readonly advice: Advice }) => (
   <>
     {advice.applied.map(({ owner, heading, lines }) => (
@@ -119,24 +114,9 @@ const AdviceText = ({ advice }: { readonly advice: Advice }) => (
         ))}
       </div>
     ))}
-    <p title={`${advice.result}. ${advice.verified ?? ''}`.trim()}>{withNonBreakingSpaces(advice.shortResult)}</p>
-    {advice.note && <p className="quiet">{advice.note}</p>}
-    {advice.costs.map(({ text, scenario }) => (
-      <p key={text} className="quiet">
-        {scenario ? (
-          <button
-            type="button"
-            className="link"
-            title="Show this run"
-            onClick={() => void navigateToScenario(scenario)}
-          >
-            Drawback:
-          </button>
-        ) : (
-          'Drawback:'
-        )}{' '}
-        {withNonBreakingSpaces(text)}
-      </p>
-    ))}
+    <ProposalVerdict proposal={advice} onOpen={openFromEdit} />
+    {(advice.verified || advice.note) && (
+      <p className="quiet">{[advice.verified, advice.note].filter(Boolean).join(' ')}</p>
+    )}
   </>
 )

@@ -8,6 +8,7 @@ import { encode } from '../../base/scenario/link/link.ts'
 import { findLeadingClaim } from '../documents/useOpenClaim.ts'
 import { useAnalysis } from '../state/analysis.ts'
 import { currentAnswer, editComparisonIn, isComparison } from '../state/answer.ts'
+import { withKnownVerdict } from '../state/proposalTables.ts'
 import { comparedIn } from '../state/results.ts'
 import { writeAddress } from '../state/route.ts'
 import { labRoute } from '../state/shownRoute.ts'
@@ -25,11 +26,12 @@ export function currentSnapshot(): Snapshot {
   const state = { ...appState(), draft: { ...appState().draft, scenario: ownRunOf(run).scenario, invalidInputs: {} } }
   const claim = findLeadingClaim()
   const link = writeAddress({ route: { screen: 'lab', claim: claim && labRoute().claim }, link: sharedLink(state) })
-  const { analysis } = useAnalysis.getState()
+  const { analysis, advice } = useAnalysis.getState()
   const scenario = scenarioWithView(state)
   return {
     ...run,
     analysis,
+    advice: advice?.map((entries) => entries.map(withKnownVerdict)),
     ...findAnswers({ ...run, analysis }),
     claim,
     scenario: run.chosenCase ? withViewOfCase(run.scenario, scenario.view) : scenario,

@@ -1,6 +1,7 @@
 // Tests the result of the run that is shown, in the pool. An edit stops it, and playback holds it.
 
 import { create } from 'zustand'
+import type { AnsweredRun } from '../../analysis/answer/answer.ts'
 import type { SampledRun } from '../../analysis/causes/sampleRun.ts'
 import type { TestedTable } from '../../analysis/causes/testTable.ts'
 import type { Analysis, TableRuns } from '../../analysis/results/analysis.ts'
@@ -27,12 +28,15 @@ const GESTURE_PAUSE_MS = 200
 type AnalysisState = {
   /** That of the run and the compared variants that are shown. It arrives in parts. */
   readonly analysis: Analysis | undefined
+  /** What to set in each variant of that run, once it was asked for. */
+  readonly advice: AnsweredRun['advice']
   readonly isTesting: boolean
   readonly error: string | undefined
 }
 
 export const useAnalysis = create<AnalysisState>()(() => ({
   analysis: undefined,
+  advice: undefined,
   isTesting: false,
   error: undefined,
 }))
@@ -88,7 +92,7 @@ export function analyzeRuns(): () => void {
     // A review has taken the place of the run.
     if (before.run && !run) {
       stopAll()
-      return useAnalysis.setState({ analysis: undefined, isTesting: false })
+      return useAnalysis.setState({ analysis: undefined, advice: undefined, isTesting: false })
     }
     if (edits !== before.edits) stopAll()
     const wasWaiting = showsSafeRange(before) || (isDrag(before.gesture) && !isDrag(gesture))
@@ -106,6 +110,7 @@ export function analyzeRuns(): () => void {
     // Another row, case or pair of variants needs other causes, but the table stays.
     useAnalysis.setState({
       analysis: knownTableOf(run),
+      advice: undefined,
       isTesting: true,
       error: undefined,
     })
@@ -160,9 +165,9 @@ async function analyze(run: StoredRun, compared: Compared, signal: AbortSignal, 
     await answerOnce(sampled.tableRuns)
     signal.throwIfAborted()
     if (wantsAdvice()) {
-      const { withAdvice } = await import('../../analysis/advice/whatToSet.ts')
+      const { findAdvice } = await import('../../analysis/advice/whatToSet.ts')
       signal.throwIfAborted()
-      show(await performWith(withAdvice(ofOwnFaults, tested), runTrials))
+      useAnalysis.setState({ advice: await performWith(findAdvice(ofOwnFaults, tested), runTrials) })
     } else awaitingAdvice.set(tested.table, tested)
     useAnalysis.setState({ isTesting: false })
   } catch (error) {

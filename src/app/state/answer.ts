@@ -8,8 +8,7 @@ import { type TableRuns, withOnlyTable } from '../../analysis/results/analysis.t
 import { findComparedColumns } from '../../analysis/results/comparison/ownComparison.ts'
 import { ownRunOf } from '../../analysis/results/outcomes/tableRuns.ts'
 import { memoize } from '../../base/core/memoize.ts'
-import { KnownTrials } from '../../base/runs/knownTrials.ts'
-import { performWith, type Trial, type TrialResult } from '../../base/runs/trial.ts'
+import { performWith } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { runWhilePaused } from './pausedTrials.ts'
 import { comparedIn } from './results.ts'
@@ -22,9 +21,6 @@ type AnswerKey = StoredRun['traces'] | Scenario
 type AnswerState = { readonly key?: AnswerKey; readonly answer?: Answer }
 
 const useAnswerStore = create<AnswerState>()(() => ({}))
-
-/** Each worker keeps only its own trials, and the next edit can send today's to another one. This holds several comparisons. */
-const knownTrials = new KnownTrials(3_000_000)
 
 let current: { readonly key: AnswerKey; readonly done: Promise<void>; readonly controller: AbortController } | undefined
 
@@ -101,13 +97,5 @@ async function completeAnswer(
     'variants' in key
       ? answerEdit(ownRun, key, show)
       : answerComparison({ ...ownRun, analysis: withOnlyTable(tableRuns) }, show)
-  show(await performWith(experiment, (trials) => runUnlessKnown(trials, signal)))
-}
-
-async function runUnlessKnown(trials: readonly Trial[], signal: AbortSignal): Promise<readonly TrialResult[]> {
-  const known = trials.map((trial) => knownTrials.get(trial))
-  const missing = trials.filter((_, position) => !known[position])
-  const results = await runWhilePaused(missing, signal)
-  for (const [position, trial] of missing.entries()) knownTrials.add(trial, results[position])
-  return trials.map((trial, position) => known[position] ?? results[missing.indexOf(trial)])
+  show(await performWith(experiment, (trials) => runWhilePaused(trials, signal)))
 }

@@ -1,4 +1,4 @@
-import type { Advice } from '../../analysis/results/analysis.ts'
+import type { Advice } from '../../analysis/answer/proposal.ts'
 import { withOnlyVariant } from '../../base/scenario/variantWorld.ts'
 import { navigateToScenario } from './addressBar.ts'
 import type { StoredRun } from './state.ts'

@@ -1,8 +1,12 @@
 // Runs the trials of the page's analysis in the pool. They would take the processor from playback, so they wait for its end.
 
 import { pool } from '../../analysis/workers/pagePool.ts'
+import { KnownTrials } from '../../base/runs/knownTrials.ts'
 import type { Trial, TrialResult } from '../../base/runs/trial.ts'
 import { stateWhere, useAppState } from './state.ts'
+
+/** Each worker keeps only its own trials, and the next edit can send today's to another one. This holds several comparisons. */
+const knownTrials = new KnownTrials(3_000_000)
 
 /** Trials that playback interrupts run again after it. Rejects if a run fails or the signal is aborted. */
 export async function runWhilePaused(trials: readonly Trial[], signal: AbortSignal): Promise<readonly TrialResult[]> {
@@ -13,7 +17,7 @@ export async function runWhilePaused(trials: readonly Trial[], signal: AbortSign
   const stop = useAppState.subscribe(({ playing }) => playing && abort())
   signal.addEventListener('abort', abort)
   try {
-    return await pool.runTrials(trials, attempt.signal)
+    return await knownTrials.runUnlessKnown(trials, (missing) => pool.runTrials(missing, attempt.signal))
   } catch (error) {
     if (!attempt.signal.aborted) throw error
     return runWhilePaused(trials, signal)

@@ -17,8 +17,13 @@ import { loadPage } from './loadPage.ts'
 import { SlowRun } from './slowRun.ts'
 import type { StoredRun } from './state.ts'
 
-/** With `trial`, the run has the length and the readings of that trial of the scenario. */
-export type RunRequest = { readonly scenario: Scenario; readonly trial?: Trial }
+export type RunRequest = {
+  readonly scenario: Scenario
+  /** The run has the length and the readings of this trial of the scenario. */
+  readonly trial?: Trial
+  /** If its outcome is open at its end, it gets a longer run too, as in the lab. */
+  readonly isFollowed?: boolean
+}
 
 export type RunsResult = { readonly runs: readonly StoredRun[] } | { readonly error: string }
 
@@ -87,7 +92,8 @@ export function runAhead(scenario: Scenario): () => void {
   return () => cancelRuns(scenario)
 }
 
-const keyOf = ({ scenario, trial }: RunRequest): string => trial?.source ?? JSON.stringify(scenario)
+const keyOf = ({ scenario, trial, isFollowed }: RunRequest): string =>
+  trial?.source ?? JSON.stringify([scenario, isFollowed])
 
 function keep(key: string, runFor: (scenario: Scenario) => StoredRun): void {
   kept.delete(key)
@@ -135,8 +141,8 @@ async function runsOf(order: Order): Promise<StoredRun[]> {
 }
 
 async function runInWorker(request: RunRequest, model: LabModel): Promise<StoredRun> {
-  const { scenario, trial } = request
-  const plan = trial?.plan ?? compilePlan(model, scenario, { extend: false })
+  const { scenario, trial, isFollowed = false } = request
+  const plan = trial?.plan ?? compilePlan(model, scenario, { extend: isFollowed })
   const response = await new Promise<WorkerResponse>((receive) => {
     sent = { request: { kind: 'run', id: ++lastId, plan, trial }, receive }
     send()

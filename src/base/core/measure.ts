@@ -33,8 +33,6 @@ export type Measure = {
   readonly isOnRequest?: true
   /** It is 1 or 0, for yes or no. */
   readonly isFlag?: true
-  /** For a flag: a sentence, without its period, about a change that turns it on. */
-  readonly drawback?: string
   /** It is read at the last instant, so a run for it cannot end early. */
   readonly needsWholeRun?: true
   /** A clause, if it is harm that this count is above 0, or that this wait fails: `records fail`. */

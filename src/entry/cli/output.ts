@@ -1,6 +1,7 @@
 // The formats of `timeout-lab run`, and the options that choose a format.
 
 import type { AnsweredRun } from '../../analysis/answer/answer.ts'
+import { adviceLines } from '../../analysis/export/adviceText.ts'
 import { toCsv } from '../../analysis/export/csv.ts'
 import { toJson } from '../../analysis/export/json.ts'
 import { toMarkdownCard } from '../../analysis/export/markdown.ts'
@@ -43,10 +44,14 @@ export type Format = {
   readonly followsChosenRow?: true
   /** Of a comparison, it has only the table, so it needs no causes and no advice. */
   readonly isNote?: true
+  /** It has What to set. */
+  readonly hasAdvice?: true
   /** Returns the lines that come before those of `write`, and that need only the table of a comparison. */
   open?(run: AnsweredRun, screen: TerminalScreen): Iterable<string>
   /** Returns the text in parts, because the events of a long run do not fit in one string. */
   write(run: Run, settings: OutputOptions, screen: TerminalScreen): Iterable<string> | Promise<Iterable<string>>
+  /** If it is defined, `write` leaves out the advice, and these lines follow. */
+  writeAdvice?(run: AnsweredRun, screen: TerminalScreen): string[]
 }
 
 const ofTraces = (write: Format['write']): Format => ({ options: ['events'], eventLimit: limits.eventsHeadless, write })
@@ -79,11 +84,21 @@ export async function toHtml(run: Run, { base }: Pick<OutputOptions, 'base'>): P
 }
 
 export const runFormats: ReadonlyMap<string, Format> = new Map([
-  ['text', { ...ofTraces(toText), options: ['events', 'base'], followsChosenRow: true, open: openingLines }],
-  ['json', ofTraces(toJson)],
+  [
+    'text',
+    {
+      ...ofTraces(toText),
+      options: ['events', 'base'],
+      followsChosenRow: true,
+      open: openingLines,
+      hasAdvice: true,
+      writeAdvice: adviceLines,
+    },
+  ],
+  ['json', { ...ofTraces(toJson), hasAdvice: true }],
   ['csv', ofTraces(toCsv)],
   ['svg', ofSnapshot((snapshot, settings) => toSvg(snapshot, settings).text, ['theme', 'width', 'base'])],
-  ['md', { ...ofSnapshot(toMarkdownCard, ['base']), isNote: true }],
+  ['md', { ...ofSnapshot(toMarkdownCard, ['base']), isNote: true, hasAdvice: true }],
   ['mermaid', ofSnapshot(toMermaid, [])],
   ['html', { options: ['base'], eventLimit: limits.events, showsPage: true, write: toHtml }],
 ])

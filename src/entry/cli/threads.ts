@@ -6,6 +6,7 @@ import { runTrialsHere } from '../../analysis/results/runScenario.ts'
 import { createJobHost } from '../../analysis/workers/jobHost.ts'
 import { LARGE_TRIAL_EVENTS, Pool } from '../../analysis/workers/pool.ts'
 import { errorMessage } from '../../base/core/errorMessage.ts'
+import { KnownTrials } from '../../base/runs/knownTrials.ts'
 import type { Trial, TrialResult } from '../../base/runs/trial.ts'
 
 /**
@@ -48,11 +49,15 @@ export function createTrialRunner({ isLong = false } = {}): {
 } {
   let [events, runs] = [0, 0]
   let pool = isLong && threadScript && availableParallelism() > 1 ? createPool(threadScript) : undefined
+  // Each thread keeps only its own trials.
+  const known = new KnownTrials()
+  const runInPool = (threads: Pool, trials: readonly Trial[]): Promise<readonly TrialResult[]> =>
+    known.runUnlessKnown(trials, (missing) => threads.runTrials(missing, undefined, { isLong }))
   return {
     async run(trials) {
       const isWorthIt = availableParallelism() > (events > LARGE_TRIAL_EVENTS * runs ? 1 : 2)
       if (threadScript && events > EVENTS_BEFORE_THREADS && isWorthIt) pool ??= createPool(threadScript)
-      const results = pool ? await pool.runTrials(trials, undefined, { isLong }) : runTrialsHere(trials)
+      const results = pool ? await runInPool(pool, trials) : runTrialsHere(trials)
       events += results.reduce((sum, each) => sum + each.events, 0)
       runs += results.length
       return results

@@ -1,6 +1,6 @@
 // The library (docs/library.md). Later releases keep everything that this file exports.
 
-import { analyzeRun } from '../../analysis/advice/analyze.ts'
+import { analyzeRun, withAdvice } from '../../analysis/advice/analyze.ts'
 import { drawChoice } from '../../analysis/answer/drawChoice.ts'
 import { hasOnlyGenericKeys, readInput } from '../../analysis/configFiles/read.ts'
 import { reportOf } from '../../analysis/export/report.ts'
@@ -20,6 +20,7 @@ import { toJson as diagnosisAsJson } from '../../tools/diagnose/formats.ts'
 import { clients } from '../../tools/diagnose/messages.ts'
 import { readLog } from '../../tools/diagnose/readLog.ts'
 import { fullReport } from '../../tools/doctor/buildReport.ts'
+import { withFixCosts } from '../../tools/doctor/fixCosts.ts'
 import { toJson as reportAsJson } from '../../tools/doctor/formats/json.ts'
 import { rewrite } from '../../tools/doctor/rewrite/rewrite.ts'
 import { provideAllTools } from '../../tools/headless.ts'
@@ -87,7 +88,8 @@ export function run(input: ScenarioInput, options?: ReportOptions): Result {
 export function analyze(input: ScenarioInput, options?: ReportOptions): Result {
   const scenario = scenarioOfInput(input)
   const result = runScenario(scenario, { eventLimit: limits.eventsHeadless })
-  return { ...reportOf(perform(analyzeRun(result, drawChoice)), options), scenario: copyOf(scenario) }
+  const analyzed = perform(analyzeRun(result, drawChoice))
+  return { ...reportOf(perform(withAdvice(analyzed)), options), scenario: copyOf(scenario) }
 }
 
 /**
@@ -118,7 +120,8 @@ export async function doctor(text: string, { to, ...options }: DoctorOptions = {
   const input = readInput(text, options)
   if (input.sections.length === 0 && !hasOnlyGenericKeys(input))
     throw inputError('The text cannot be checked.', input.notes.map(({ says }) => says).join(' '))
-  const report = await fullReport(input, { to }, checkRunner(), async (edits) => rewrite(text, options, edits))
+  const checked = await fullReport(input, { to }, checkRunner(), async (edits) => rewrite(text, options, edits))
+  const report = perform(withFixCosts(checked, FULL_BUDGET))
   return JSON.parse(
     reportAsJson([{ path: options.name ?? 'stdin', report }], { pageUrl: DEFAULT_ADDRESS, isVerbose: false }),
   )

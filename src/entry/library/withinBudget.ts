@@ -19,6 +19,7 @@ import { reviewReportOf } from '../../tools/review/formats/report.ts'
 import type { ReviewReport } from '../../tools/review/formats/reportTypes.ts'
 import { type ReviewQuestion, readReview } from '../../tools/review/question.ts'
 import { reviewOf } from '../../tools/review/review.ts'
+import { withTables } from '../../tools/review/tables.ts'
 import { systemOf } from '../reviewedSystem.ts'
 import { copyOf, inputError, scenarioOfInput } from './input.ts'
 import { ScenarioError } from './scenarioError.ts'
@@ -61,7 +62,8 @@ export function reviewWithin(
   const question = accepted<ReviewQuestion>(
     readReview(requirements ? scenarioOfInput({ ...system, requirements }) : system),
   )
-  return copyOf(reviewReportOf(perform(reviewOf({ ...question, isQuick: quick, budget })), configured?.notes))
+  const review = perform(reviewOf({ ...question, isQuick: quick, budget }))
+  return copyOf(reviewReportOf(perform(withTables(review, budget)), configured?.notes))
 }
 
 function accepted<Read extends object>(read: Read | { readonly problems: readonly Problem[] }): Read {

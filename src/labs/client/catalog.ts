@@ -2,7 +2,6 @@
 
 import type { Catalog, CatalogEntry } from '../../analysis/results/catalog.ts'
 import { faultOnEachNode, faultWith, oneFault } from '../../analysis/results/catalog.ts'
-import { usesLibrdkafka } from '../../base/kafka/clients.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 
 const SETUP_KEYS = ['socket.connection.setup.timeout.ms', 'socket.connection.setup.timeout.max.ms']
@@ -28,8 +27,6 @@ const LASTING_ERROR: CatalogEntry = {
 /** `system` has one variant. */
 export function catalog(system: Scenario): Catalog {
   const isOfRequests = system.lab === 'requests'
-  const wait = isOfRequests ? 'slowest' : 'metadata'
-  const errorOfQueue = isOfRequests ? 'slowest' : 'queued'
   // In Requests, that broker also leads the partition, and no other one takes over.
   const broker = isOfRequests ? 'the leader' : 'the first broker tried'
   const entries: CatalogEntry[] = [
@@ -39,7 +36,6 @@ export function catalog(system: Scenario): Catalog {
       usual: FROM_START,
       worldFor: onFirstBroker('black hole'),
       tests: SETUP_KEYS,
-      drawback: wait,
     },
     {
       id: 'first-frozen',
@@ -47,7 +43,6 @@ export function catalog(system: Scenario): Catalog {
       usual: { ...FROM_START, lengthMs: 60_000 },
       worldFor: onFirstBroker('pause'),
       tests: ['request.timeout.ms'],
-      drawback: wait,
     },
     {
       id: 'slow-links',
@@ -59,7 +54,6 @@ export function catalog(system: Scenario): Catalog {
         ),
       }),
       guards: [...SETUP_KEYS, 'request.timeout.ms'],
-      drawback: wait,
     },
     {
       id: 'all-down',
@@ -68,7 +62,6 @@ export function catalog(system: Scenario): Catalog {
       worldFor: faultOnEachNode(system, 'refuse'),
       guards: ERROR_KEYS,
       tests: BACKOFF_KEYS,
-      drawback: wait,
     },
     {
       id: 'all-offline',
@@ -83,8 +76,6 @@ export function catalog(system: Scenario): Catalog {
       usual: FROM_START,
       worldFor: faultOnEachNode(system, 'black hole'),
       tests: ERROR_KEYS,
-      drawback: usesLibrdkafka(system.variants[0], 'producer') ? errorOfQueue : 'blocked',
-      endsInError: true,
     },
   ]
   return {

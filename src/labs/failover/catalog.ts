@@ -15,7 +15,7 @@ const MAX_RESTARTED_BROKERS = 9
 /** The followers are down for twice the replica lag time, so that they leave the ISR, but no longer than this. */
 const MAX_FOLLOWER_OUTAGE_MS = 600_000
 /** The first follower returns this long after the leader has failed. */
-const FOLLOWER_RETURNS_AFTER_MS = 20_000
+export const FOLLOWER_RETURNS_AFTER_MS = 20_000
 
 const SESSION_KEYS = ['broker.session.timeout.ms', 'zookeeper.session.timeout.ms']
 const DURABILITY_KEYS = ['acks', 'min.insync.replicas', 'unclean.leader.election.enable', 'replicas']
@@ -65,7 +65,6 @@ const listLeaderEntries = ({ failure, delay }: Roles): CatalogEntry[] => [
     usual: failure,
     worldFor: oneFault('kill'),
     tests: SESSION_KEYS,
-    drawback: 'outage',
   },
   {
     id: 'leader-offline',
@@ -73,7 +72,6 @@ const listLeaderEntries = ({ failure, delay }: Roles): CatalogEntry[] => [
     usual: failure,
     worldFor: oneFault('black hole'),
     tests: ['request.timeout.ms', ...SESSION_KEYS],
-    drawback: 'outage',
   },
   {
     id: 'leader-freezes',
@@ -81,7 +79,6 @@ const listLeaderEntries = ({ failure, delay }: Roles): CatalogEntry[] => [
     usual: delay(5000),
     worldFor: oneFault('pause'),
     guards: [...SESSION_KEYS, 'request.timeout.ms'],
-    drawback: 'outage',
   },
   {
     id: 'leader-busy',
@@ -89,7 +86,6 @@ const listLeaderEntries = ({ failure, delay }: Roles): CatalogEntry[] => [
     usual: delay(20_000),
     worldFor: oneFault('slow link', { slower: 250 }),
     tests: ['request.timeout.ms', 'max.in.flight.requests.per.connection'],
-    drawback: 'outage',
   },
 ]
 
@@ -110,7 +106,6 @@ function listClusterEntries({ system, failure, delay }: Roles): CatalogEntry[] {
       worldFor: faultOnEachNode(system, 'kill'),
       guards: ['delivery.timeout.ms', 'max.block.ms'],
       tests: ['buffer.memory', 'retries'],
-      drawback: 'failed',
     },
     {
       id: 'all-stay-down',
@@ -118,8 +113,6 @@ function listClusterEntries({ system, failure, delay }: Roles): CatalogEntry[] {
       usual: failure,
       worldFor: faultOnEachNode(system, 'kill'),
       tests: ERROR_KEYS,
-      drawback: 'firstError',
-      endsInError: true,
     },
     // Without any broker, a producer can lose its metadata and fail at max.block.ms. Here, the delivery timeout decides.
     {
@@ -129,8 +122,6 @@ function listClusterEntries({ system, failure, delay }: Roles): CatalogEntry[] {
       worldFor: oneFault('cut link'),
       tests: [...ERROR_KEYS, 'kafka', 'producerClient'],
       needsChange: true,
-      drawback: 'firstError',
-      endsInError: true,
     },
   ]
 }
@@ -146,7 +137,6 @@ function listReplicaEntries(roles: Roles): CatalogEntry[] {
       usual: delay(20_000),
       worldFor: oneFault('isolate'),
       tests: DURABILITY_KEYS,
-      drawback: 'lost',
     },
     {
       id: 'follower-stops',
@@ -154,7 +144,6 @@ function listReplicaEntries(roles: Roles): CatalogEntry[] {
       usual: { ...failure, node: follower },
       worldFor: oneFault('cut replication'),
       tests: ['replica.lag.time.max.ms', ...DURABILITY_KEYS],
-      drawback: 'outage',
     },
     {
       id: 'follower-stalls',
@@ -180,20 +169,22 @@ function listReplicaEntries(roles: Roles): CatalogEntry[] {
 }
 
 /** The leader is alone in the ISR when it fails, and a follower returns long before it (KAFKA-1555). */
-function followersThenLeader({ system, followers, delay }: Roles): CatalogEntry {
-  const [first, ...others] = followers
-  const aloneMs = Math.min(2 * trialInputOf(system).config.lagTime, MAX_FOLLOWER_OUTAGE_MS)
+function followersThenLeader({ system, delay }: Roles): CatalogEntry {
+  const usualAloneMs = Math.min(2 * trialInputOf(system).config.lagTime, MAX_FOLLOWER_OUTAGE_MS)
   return {
     id: 'followers-then-leader',
     describe: (length) => `If the leader is down for ${length} after its followers have failed`,
     usual: delay(300_000),
-    worldFor: ({ at, ...ofLeader }) => ({
-      faults: [
+    worldFor: ({ at, firstStepMs: aloneMs = usualAloneMs, ...ofLeader }) => {
+      const assignments = assignmentsIn(system, 0)
+      const [, first, ...others] = assignments.find(([leader]) => leader === ofLeader.node) ?? assignments[0]
+      const faults = [
         faultWith('kill', { at, lengthMs: aloneMs + FOLLOWER_RETURNS_AFTER_MS, node: first }),
         ...others.map((node) => faultWith('cut replication', { at, lengthMs: aloneMs, node })),
         faultWith('kill', { ...ofLeader, at: at + aloneMs }),
-      ],
-    }),
+      ]
+      return { faults }
+    },
     // It takes as long as five other situations, so it runs only for what decides the next leader and its copies.
     tests: [
       ...DURABILITY_KEYS,
@@ -219,7 +210,6 @@ function listZoneEntries({ system, failure }: Roles): CatalogEntry[] {
       usual,
       worldFor: oneFault('cut zone', { zone: 'A' }),
       tests,
-      drawback: 'outage',
     },
     {
       id: 'zone-killed',
@@ -267,7 +257,22 @@ const listConsumerEntries = ({ system, failure, delay }: Roles): CatalogEntry[] 
     usual: { ...failure, node: 0 },
     worldFor: oneFault('crash'),
     tests: GROUP_KEYS,
-    drawback: 'readGap',
+  },
+  {
+    id: 'consumer-freezes',
+    describe: (length) => `If a consumer freezes for ${length}`,
+    usual: { ...delay(30_000), node: 0 },
+    worldFor: oneFault('pause consumer'),
+    guards: ['session.timeout.ms', 'group.consumer.session.timeout.ms'],
+    needsChange: true,
+  },
+  {
+    id: 'consumer-closes',
+    describe: () => 'If a consumer closes',
+    usual: { ...failure, node: 0 },
+    worldFor: oneFault('close'),
+    tests: ['group.instance.id'],
+    needsChange: true,
   },
   {
     id: 'slow-batch',
@@ -275,7 +280,6 @@ const listConsumerEntries = ({ system, failure, delay }: Roles): CatalogEntry[] 
     usual: { ...delay(60_000), node: 0 },
     worldFor: oneFault('slow batch'),
     guards: ['max.poll.interval.ms'],
-    drawback: 'rebalances',
   },
   {
     id: 'consumer-hangs',

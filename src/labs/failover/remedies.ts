@@ -6,7 +6,6 @@ import {
   adjustable,
   atLeast,
   atMost,
-  lasting,
   only,
   type Present,
   type Remedy,
@@ -86,8 +85,6 @@ function makeWritesDurable({ variants }: Scenario, now: Present): Remedy {
     avoids: ['lost'],
     // This change is still offered if a write then fails that would otherwise have been lost.
     mayFail: true,
-    // With acks=all, writes stop while a follower (the broker with index 1) is frozen, here for 5 s.
-    exposes: () => lasting('if a follower pauses for', 'pause', 5000, 'outage', 1),
   }
 }
 
@@ -147,8 +144,6 @@ function adjustSession(scenario: Scenario, now: Present, session: SessionLengths
     lower: {
       usual: only(proposedMs),
       reduces: ['outage'],
-      // A leader that only freezes for the length of the new session then loses its session.
-      exposes: (sessionMs) => lasting('if the leader pauses for', 'pause', sessionMs, 'expired'),
     },
     higher: {
       // A longer session would only delay the replacement of a killed broker.

@@ -1,7 +1,7 @@
 // The 2 sides of the timeouts in a cluster: those of the brokers, of the producer and of the consumers.
 
 import { wrapperIn } from '../../analysis/results/applied.ts'
-import { situationsOf, type TradeOff, temporaryFaults, usualFailure } from '../../analysis/sweep/sides/tradeOff.ts'
+import { faultOfEntry, type TradeOff, temporaryFaults, usualFailure } from '../../analysis/sweep/sides/tradeOff.ts'
 import { recordRateOf } from '../../base/scenario/declared/recordRate.ts'
 import type { Scenario, World } from '../../base/scenario/scenario.ts'
 import { blocksHeartbeats, clusterFaultKinds, isAbrupt } from '../../simulation/cluster/input/faultEffects.ts'
@@ -19,61 +19,58 @@ const BROKER_FAILURES = [...clusterFaultKinds.filter(isAbrupt), ...ZONE_FAILURES
 const LONGEST_DELAY = 30 * 60_000
 /** In records per second. */
 const BUSY_RATE = 100
+const STALL = 'cut replication'
 
 export function tradeOffs(system: Scenario): TradeOff[] {
-  const [kill] = situationsOf(system)
-  const { at } = kill.fault
-  const stall = { ...kill.fault, kind: 'cut replication', node: 1 }
-  const freeze = { fault: { ...kill.fault, kind: 'pause' }, measure: 'outage' }
-  const replicaLag: TradeOff = {
-    timer: 'replica-lag',
-    failure: usualFailure({ fault: stall, measure: 'outage' }, [stall.kind]),
-    delay: {
-      length: 10_000,
-      kinds: [stall.kind],
-      worldFor: temporaryFaults([stall]),
-      measure: 'isrShrinks',
-    },
-    longestDelay: LONGEST_DELAY,
-    exampleLimit: 60_000,
-    words: replicaLagWords,
-  }
-  const crash = { ...kill.fault, kind: 'crash', consumer: 0 }
+  const kill = faultOfEntry(system, 'leader-killed')
+  const { at } = kill
   const brokerSession: TradeOff = {
     timer: 'broker-session',
-    failure: { ...usualFailure(kill, BROKER_FAILURES), hasRareRace: true },
+    failure: { ...usualFailure(kill, 'outage', BROKER_FAILURES), hasRareRace: true },
     delay: { ...brokerPause(at), kinds: clusterFaultKinds.filter(blocksHeartbeats), measure: 'expired' },
-    related: { timer: 'request', world: { faults: [{ ...kill.fault, kind: 'black hole' }] } },
+    related: { timer: 'request', world: { faults: [faultOfEntry(system, 'leader-offline')] } },
     longestDelay: LONGEST_DELAY,
     exampleLimit: 25_000,
     words: brokerSessionWords,
   }
   const pause = brokerPause(at, withBusyProducer(system))
-  const frozenLeader = usualFailure(freeze, [...SILENT_FAULTS, 'cut zone'])
+  const frozenLeader = usualFailure(faultOfEntry(system, 'leader-freezes'), 'outage', [...SILENT_FAULTS, 'cut zone'])
   const request: TradeOff = {
     timer: 'request',
     failure: { ...frozenLeader, world: { ...frozenLeader.world, ...withBusyProducer(system) }, hasRareRace: true },
     // With acks=all, a response also waits for a stalled follower (ProducerConfig.REQUEST_TIMEOUT_MS_DOC).
-    delay: { ...pause, kinds: [...pause.kinds, stall.kind] },
+    delay: { ...pause, kinds: [...pause.kinds, STALL] },
     longestDelay: LONGEST_DELAY,
     exampleLimit: 45_000,
     words: frozenLeaderWords,
   }
   const deadline = { timer: 'delivery', wait: 'firstError', failures: 'failed', at } as const
   const delivery = {
-    ...deadlineTradeOff(system, deadline, [...BROKER_FAILURES, stall.kind]),
+    ...deadlineTradeOff(system, deadline, [...BROKER_FAILURES, STALL]),
     longestDelay: LONGEST_DELAY,
   }
   const all = [brokerSession, request, delivery]
-  if (failoverOf(system).replicas > 1) all.push(replicaLag)
+  if (failoverOf(system).replicas > 1) all.push(replicaLagTradeOff(system))
   if (!hasConsumers(system)) return all
-  const ofConsumers = consumerTradeOffs(crash, {
-    pause: 'pause consumer',
+  const ofConsumers = consumerTradeOffs(system, {
     cut: 'cut consumer',
     removals: 'rebalances',
+    fields: { consumer: 0 },
   })
   const withReserves = wrapperIn(system, 'consumers') ? ofConsumers.map(withCachedRecords) : ofConsumers
   return [...all, ...withReserves.map((each) => ({ ...each, longestDelay: LONGEST_DELAY }))]
+}
+
+function replicaLagTradeOff(system: Scenario): TradeOff {
+  const stall = faultOfEntry(system, 'follower-stops', { node: 1 })
+  return {
+    timer: 'replica-lag',
+    failure: usualFailure(stall, 'outage', [STALL]),
+    delay: { length: 10_000, kinds: [STALL], worldFor: temporaryFaults([stall]), measure: 'isrShrinks' },
+    longestDelay: LONGEST_DELAY,
+    exampleLimit: 60_000,
+    words: replicaLagWords,
+  }
 }
 
 /**

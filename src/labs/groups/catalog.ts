@@ -28,7 +28,6 @@ export function catalog(system: Scenario): Catalog {
       usual: failure,
       worldFor: oneFault('crash'),
       tests: SESSION_KEYS,
-      drawback: 'unread',
     },
     {
       id: 'consumer-hangs',
@@ -36,7 +35,6 @@ export function catalog(system: Scenario): Catalog {
       usual: failure,
       worldFor: oneFault('slow batch'),
       tests: ['max.poll.interval.ms'],
-      drawback: 'unread',
     },
     {
       id: 'consumer-freezes',
@@ -44,7 +42,6 @@ export function catalog(system: Scenario): Catalog {
       usual: delay(30_000),
       worldFor: oneFault('pause'),
       guards: SESSION_KEYS,
-      drawback: 'removals',
     },
     {
       id: 'slow-batch',
@@ -52,7 +49,6 @@ export function catalog(system: Scenario): Catalog {
       usual: delay(120_000),
       worldFor: oneFault('slow batch'),
       guards: ['max.poll.interval.ms'],
-      drawback: 'removals',
     },
     {
       id: 'consumer-closes',
@@ -60,7 +56,6 @@ export function catalog(system: Scenario): Catalog {
       usual: failure,
       worldFor: oneFault('close'),
       tests: REBALANCE_KEYS,
-      drawback: 'unread',
     },
     {
       id: 'consumers-restart',
@@ -68,7 +63,6 @@ export function catalog(system: Scenario): Catalog {
       usual: failure,
       worldFor: oneFault('rolling restart'),
       tests: REBALANCE_KEYS,
-      drawback: 'unread',
     },
     slowBacklog(system),
   ]

@@ -24,7 +24,6 @@ export function catalog(system: Scenario): Catalog {
       usual: failure,
       worldFor: oneFault('stop'),
       tests: [FETCH_TIMEOUT, ...ELECTION_KEYS],
-      drawback: 'leaderless',
     },
     {
       id: 'leader-freezes',
@@ -32,7 +31,6 @@ export function catalog(system: Scenario): Catalog {
       usual: { ...failure, lengthMs: 1000 },
       worldFor: oneFault('pause'),
       guards: [FETCH_TIMEOUT],
-      drawback: 'elections',
     },
     {
       id: 'leader-shuts-down',
@@ -58,7 +56,6 @@ const listFollowerEntries = (
     usual: { ...failure, lengthMs: 5000, node: follower },
     worldFor: oneFault('cut link'),
     tests: [FETCH_TIMEOUT],
-    drawback: 'elections',
   },
   {
     id: 'response-lost',

@@ -7,7 +7,6 @@
 import {
   adjustable,
   atMost,
-  lasting,
   MARGIN,
   only,
   type Present,
@@ -79,9 +78,6 @@ function adjustFetchTimeout(scenario: Scenario, currentValue: Present, isVoteSlo
     lower: {
       usual: isLeaderGone ? only(shorterMs) : false,
       reduces: OUTAGE_MEASURES,
-      // `exposes` returns a fault that shows the drawback of the new value. Here that is a pause of the leader that is
-      // 100 ms shorter than the new timeout, and the measure to look at is `elections`.
-      exposes: (ms) => lasting('if the leader pauses for', 'pause', ms - 100, 'elections'),
     },
     higher: {
       usual: [DEFAULT_FETCH_TIMEOUT_MS, MAX_FETCH_TIMEOUT_MS],

@@ -1,8 +1,8 @@
 // The 2 sides of the fetch timeout (KIP-1236).
 
 import {
+  faultOfEntry,
   type LeastTimeout,
-  situationsOf,
   type TradeOff,
   temporaryFaults,
   usualFailure,
@@ -23,15 +23,20 @@ function findBoundAfterElection(system: Scenario): LeastTimeout {
 }
 
 export function tradeOffs(system: Scenario): TradeOff[] {
-  const [kill] = situationsOf(system)
   return [
     {
       timer: 'fetch',
-      failure: usualFailure(kill, ['stop', 'pause', 'cut link', 'stop zone', 'cut zone']),
+      failure: usualFailure(faultOfEntry(system, 'leader-killed'), 'leaderless', [
+        'stop',
+        'pause',
+        'cut link',
+        'stop zone',
+        'cut zone',
+      ]),
       delay: {
         length: 500,
         kinds: ['pause', 'cut link', 'cut zone', 'slow link', 'lose message'],
-        worldFor: temporaryFaults([{ ...kill.fault, kind: 'pause' }]),
+        worldFor: temporaryFaults([faultOfEntry(system, 'leader-freezes')]),
         measure: 'elections',
         sideEffect: 'repeats',
         leastIn: findBoundAfterElection,

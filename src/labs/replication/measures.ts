@@ -16,7 +16,6 @@ export const partitionMeasures = {
   blocked: {
     ...count('Writes stay blocked even if the running replicas catch up (1) or not (0)', 'Stays blocked', 4),
     isFlag: true,
-    drawback: 'The partition does not accept writes until a failed broker is back',
   },
   visible: count('Lost records that consumers could read, but that were not acknowledged', 'Unacknowledged, lost'),
   rejected: count('Rejected writes', 'Rejected', 3),
@@ -24,7 +23,6 @@ export const partitionMeasures = {
   paused: {
     ...count('Writes are blocked until a broker is back (1) or not (0)', 'Blocked for a while'),
     isFlag: true,
-    drawback: 'The partition does not accept writes while a broker is down',
   },
   leaderless: count('Writes that find no leader', 'Sent to no leader'),
   acked: { label: 'Acknowledged records', column: 'Succeeded', place: 1, unit: 'count', better: 'more' },

@@ -86,8 +86,6 @@ export type Fix = {
   readonly action?: string
   /** `verdict`: Kafka accepts it, and no run shows its effect. */
   readonly verifiedBy: 'run' | 'verdict'
-  /** Sentences with the numbers that it makes worse. A finding has them in `cost` instead. */
-  readonly tradeOffs?: readonly string[]
 }
 
 /** What a check has found: the settings are broken, risky, notable or fine. */
@@ -115,8 +113,12 @@ export type CheckResult = {
   readonly noFix?: string
   /** What happens with the fix. */
   readonly withFix?: RichText | undefined
-  /** What the fix makes worse, in sentences. The `withFix` of a finding ends with them. */
-  readonly cost?: string | undefined
+  /** What somebody who applies the fix must know, and no table shows. The `withFix` of a finding ends with it. */
+  readonly caveat?: string | undefined
+  /** The file beside its fix, if a search has found that. Its table has the cost of the fix (fixCosts.ts). */
+  readonly comparison?: Scenario | undefined
+  /** That cost as a sentence, once the table has run. `withFix` then ends with it. */
+  readonly tableCost?: string
 }
 
 export const NO_FIX_FOUND = 'None of the tried changes helps, so no fix is offered.'

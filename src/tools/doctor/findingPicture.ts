@@ -51,11 +51,11 @@ export function splitMergedFinding(finding: ReportedFinding): ReportedFinding[] 
 
 /**
  * Returns a part without its diff. It keeps its fix only if that equals the merged fix. Otherwise it also loses the
- * texts about the result (`withFix`) and the cost of its own fix.
+ * texts about the result (`withFix`) and the caveat of its own fix.
  */
 function keepOnlyMergedFix({ diff: _, ...part }: ReportedFinding, mergedFix: Fix | undefined): ReportedFinding {
   if (mergedFix && isEqual(part.fix?.changes, mergedFix.changes)) return part
-  return { ...part, fix: undefined, withFix: undefined, cost: undefined }
+  return { ...part, fix: undefined, withFix: undefined, caveat: undefined }
 }
 
 /** Returns whether the run has the file next to its fix, so that its picture says what the sentences say. */

@@ -21,7 +21,7 @@ import {
   severities,
 } from './check.ts'
 import { describeSources, frameworkDefaultOf, isSetByFile } from './frameworkDefaults.ts'
-import { withTradeOffs } from './sentences.ts'
+import { withCaveat } from './sentences.ts'
 import { withChanges, withoutHarm } from './trial.ts'
 import { unitCheck } from './units.ts'
 import { valueInForce } from './valuesInForce.ts'
@@ -51,7 +51,7 @@ export function* runChecks(
     if (check.yieldsToOthers && isCoveredByOtherFix(result, [...findingsById.values()])) continue
     // Several labs can have the same check. The first that shows it in a run counts.
     const isAlreadyShownInRun = findingsById.get(check.id)?.scenario !== undefined
-    if (!isAlreadyShownInRun) findingsById.set(check.id, toFinding(check, withTradeOffs(result), config))
+    if (!isAlreadyShownInRun) findingsById.set(check.id, toFinding(check, withCaveat(result), config))
   }
   return [...findingsById.values()]
 }

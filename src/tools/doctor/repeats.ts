@@ -129,17 +129,17 @@ function joinFindings(findings: readonly ReportedFinding[]): ReportedFinding {
 
 /**
  * Returns the result of the fix in the first finding's run, which is the run that the report links to, and then the
- * costs that only the other findings name. Their results are left out, because times from different failures would
+ * caveats that only the other findings name. Their results are left out, because times from different failures would
  * seem to contradict each other.
  */
 function describeJoinedFix([first, ...others]: readonly ReportedFinding[]): RichText {
   const { withFix = [], scenario } = first
-  // A cost holds only if it is that of the fix which the joined finding offers.
-  const costs = new Set(others.filter(({ fix }) => isEqual(fix, first.fix)).map(({ cost }) => cost))
+  // A caveat holds only if it is that of the fix which the joined finding offers.
+  const caveats = new Set(others.filter(({ fix }) => isEqual(fix, first.fix)).map(({ caveat }) => caveat))
   const texts: RichText[] = []
   if (withFix.length > 0) texts.push([`The run "${scenario?.title}" has this result with the fix:`], withFix)
-  for (const cost of costs) {
-    if (cost && cost !== first.cost) texts.push([cost])
+  for (const caveat of caveats) {
+    if (caveat && caveat !== first.caveat) texts.push([caveat])
   }
   return joinRichText(texts, ' ')
 }

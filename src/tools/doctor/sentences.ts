@@ -1,6 +1,5 @@
 // The parts that the outcomes of many checks have in common.
 
-import { lowerFirst } from '../../base/core/text/grammar.ts'
 import { code, type TextPiece } from '../../base/core/text/richText.ts'
 import type { GivenConfig } from '../../base/kafka/verdicts/types.ts'
 import type { CheckResult } from './check.ts'
@@ -17,20 +16,17 @@ export function evidenceOf<Measure>(
   result: FixResult<Measure> | undefined,
   noRun: string,
   describeFixed: (after: Measure) => string,
-  cost?: string,
-): Pick<CheckResult, 'scenario' | 'noRun' | 'fix' | 'noFix' | 'withFix' | 'cost'> {
+): Pick<CheckResult, 'scenario' | 'noRun' | 'fix' | 'noFix' | 'withFix' | 'comparison'> {
   if (!result) return { noRun }
   const { scenario, fix, noFix, after } = result
   return after === undefined
     ? { scenario, ...(noFix && { noFix }) }
-    : { scenario, fix, withFix: [describeFixed(after)], cost }
+    : { scenario, fix, withFix: [describeFixed(after)], comparison: scenario }
 }
 
-/** Moves the trade-offs of a fix into its cost, and that into the text about its run, so that no check can leave them out. */
-export function withTradeOffs<Outcome extends CheckResult>(outcome: Outcome): Outcome {
-  if (!outcome.fix) return outcome
-  const { tradeOffs, ...fix } = outcome.fix
-  const { withFix = [] } = outcome
-  const cost = [outcome.cost, tradeOffs && `Trade-off: ${lowerFirst(tradeOffs.join(' '))}`].filter(Boolean).join(' ')
-  return cost ? { ...outcome, fix, cost, withFix: [...withFix, `${withFix.length > 0 ? ' ' : ''}${cost}`] } : outcome
+/** Adds the caveat of a fix to the text about its run, so that no output can leave it out. */
+export function withCaveat<Outcome extends CheckResult>(outcome: Outcome): Outcome {
+  const { fix, caveat, withFix = [] } = outcome
+  if (!fix || !caveat) return outcome
+  return { ...outcome, withFix: withFix.length > 0 ? [...withFix, ` ${caveat}`] : [caveat] }
 }

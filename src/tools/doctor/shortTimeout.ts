@@ -143,6 +143,6 @@ function describeTrial(
     sentence: ['With ', settingIn(config, key), outcome],
     // This adds the scenario, the fix, and the fix's drawback. The empty text would say why there is no run, but there
     // is one.
-    ...evidenceOf(trial, '', describeRunWithFix, 'But it takes longer to detect a real failure.'),
+    ...evidenceOf(trial, '', describeRunWithFix),
   }
 }

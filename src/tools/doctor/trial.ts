@@ -3,8 +3,8 @@
 //
 // For example, a check can freeze a broker, require that no record fails, and offer a delivery.timeout.ms of 60 s and of
 // 120 s. `runTrial` runs the user's values first. If records fail, it returns the first candidate with which they do not,
-// also in a few other cases. A case is another seed or timing of the same fault. If the fix makes something else worse, the
-// result lists that as a trade-off.
+// also in a few other cases. A case is another seed or timing of the same fault. What the fix makes worse is the
+// Cost of its table (fixCosts.ts).
 //
 // The file has three parts: the search for a fix, the scenario that simulates a configuration, and changes of a
 // configuration.
@@ -12,12 +12,11 @@
 // "Trial" has two meanings here. `runTrial` is the whole test of a configuration. `runOnce` and `trialOf` are
 // about single simulations, of which usually only the readings are kept.
 
+import { findValue, keepsHealthy, type OptionTest } from '../../analysis/advice/findValue.ts'
 import { createPresentValueReader } from '../../analysis/advice/remedies/causeRemedies.ts'
 import type { LabModel } from '../../analysis/results/labModel.ts'
 import type { Requirement } from '../../analysis/results/requirementTypes.ts'
 import { passes } from '../../analysis/trials/check.ts'
-import { Baseline } from '../../analysis/trials/compare.ts'
-import { type ConfirmedFix, type FixGoal, findFirstFix } from '../../analysis/trials/fix.ts'
 import { holds, requireAbsence } from '../../analysis/trials/requirement.ts'
 import { trialOf } from '../../analysis/trials/tester.ts'
 import type { Trace } from '../../base/core/trace/trace.ts'
@@ -49,7 +48,6 @@ import { findHarmOfFix } from './harm.ts'
 import { librdkafkaValuesOf } from './librdkafka/configuration.ts'
 import type { SingleRun } from './runs.ts'
 import { runOnce } from './runs.ts'
-import { describeTradeOff } from './tradeOffs.ts'
 import { isRejected } from './valuesInForce.ts'
 
 /** The settings that one possible fix changes. */
@@ -61,8 +59,6 @@ export type CheckPlan<Measure = AllReadings> = Setup & {
   measure?(trace: Trace, scenario: Scenario, measured: AllReadings): Measure
   /** The ids of the measures whose problem must not occur. A fix is held to them in other cases too. */
   readonly avoids?: readonly string[]
-  /** The ids of measures whose rise is no trade-off. For example, a record that failed before is now delivered late. */
-  readonly mayRise?: readonly string[]
   /** Returns whether a run meets a condition that `avoids` cannot express. `config` is the one that was measured. */
   isGood?(measure: Measure, config: Configuration): boolean
   /** The fixes to try, the smallest first. */
@@ -109,8 +105,8 @@ type FixOption = {
   readonly comparison: Scenario
 }
 
-/** Returns the first of these candidates that helps, with its costs. */
-type CandidateTest = (candidates: readonly Candidate[]) => Experiment<ConfirmedFix<FixOption> | undefined>
+/** Returns the first of these candidates that helps. */
+type CandidateTest = (candidates: readonly Candidate[]) => Experiment<FixOption | undefined>
 
 /** The number of cases in which a fix is tested. A check places its fault at the worst time, so few are needed. */
 const CASE_COUNT = 4
@@ -145,20 +141,15 @@ export function* runTrial<Measure = AllReadings>(
     const noFix = objectionTo(config, keepNeededKeys(config, plan.candidates.at(0) ?? []))
     return noFix ? { scenario, before, noFix } : { scenario, before }
   }
-  const fix = addTradeOffs(found, plan.mayRise ?? [])
   const after = measureRun(plan, yield* runOnce(found.scenario, { withExtras }))
-  return { scenario: found.comparison, before, after, fix }
+  return { scenario: found.comparison, before, after, fix: found.fix }
 }
 
 /** Tries the candidates in the user's release, and then each newer release without a change of settings. */
-function* findFix<Measure>(
-  search: FixSearch<Measure>,
-  givenRun: SingleRun,
-): Experiment<ConfirmedFix<FixOption> | undefined> {
+function* findFix<Measure>(search: FixSearch<Measure>, givenRun: SingleRun): Experiment<FixOption | undefined> {
   const { plan, config, scenario } = search
-  const goal = createGoal(search, givenRun)
-  // The baseline has the runs of the user's values in each case. Each candidate is compared with them.
-  const baseline = yield* Baseline.of(givenRun.model, withOnlyVariant(scenario, 0), CASE_COUNT)
+  // The check itself says what must not happen under its fault, so another failure there is only a cost of the fix.
+  const tests = [createGoal(search, givenRun), keepsHealthy(givenRun.model, withOnlyVariant(scenario, 0))]
   const resettableKeys = findResettableKeys(search)
   const newerReleases = (plan.upgrades ?? []).filter((release) => compareVersions(release, config.kafka) > 0)
 
@@ -166,7 +157,7 @@ function* findFix<Measure>(
     const findFirstHelping: CandidateTest = (candidates) => {
       const options = candidates.map((candidate) => prepareOption(plan, config, candidate, upgrade))
       const usableOptions = options.filter((option) => option !== undefined)
-      return findFirstFix(baseline, usableOptions, goal)
+      return findValue(usableOptions, tests)
     }
     // An upgrade has one candidate, which changes no setting.
     const candidates = upgrade
@@ -187,7 +178,7 @@ function* findFixWithResets(
   findFirstHelping: CandidateTest,
   candidates: readonly Candidate[],
   resettableKeys: readonly string[],
-): Experiment<ConfirmedFix<FixOption> | undefined> {
+): Experiment<FixOption | undefined> {
   if (resettableKeys.length === 0) return undefined
   const found = yield* findFirstHelping([...candidates, []].map((candidate) => addResets(candidate, resettableKeys)))
   if (!found) return undefined
@@ -256,34 +247,15 @@ function prepareOption(
 }
 
 /** Returns what an option must achieve: a good run of the same length as the user's, and the requirements in all cases. */
-function createGoal<Measure>(search: FixSearch<Measure>, { model, until }: SingleRun): FixGoal<FixOption> {
-  return {
-    // `findFirstFix` normally rejects a candidate that adds a failure under the scenario's fault. Here, the check
-    // itself says what must not happen. So with `mayFail`, any other failure is only reported as a drawback of the fix.
-    mayFail: true,
-    // `screens` is the quick test that a candidate must pass before it is compared with the baseline. It first yields
-    // one simulation, which is not extended and has no limit on its events (`Infinity`). `passes` then tests the other
-    // cases.
-    *screens({ scenario, config }) {
-      const trial = trialOf(model, { scenario, withTrace: true }, { until, extend: false }, Infinity)
-      const [{ measured }] = yield [{ ...trial, withExtras: search.withExtras }]
-      if (!measured?.trace) return false
-      const run = { model, until, scenario, traces: [measured.trace], readings: [measured.readings] }
-      if (!isGoodRun(search, run, config)) return false
-      return yield* passes(model, scenario, search.requirements, CASE_COUNT)
-    },
+function createGoal<Measure>(search: FixSearch<Measure>, { model, until }: SingleRun): OptionTest<FixOption> {
+  return function* ({ scenario, config }) {
+    const trial = trialOf(model, { scenario, withTrace: true }, { until, extend: false }, Infinity)
+    const [{ measured }] = yield [{ ...trial, withExtras: search.withExtras }]
+    if (!measured?.trace) return false
+    const run = { model, until, scenario, traces: [measured.trace], readings: [measured.readings] }
+    if (!isGoodRun(search, run, config)) return false
+    return yield* passes(model, scenario, search.requirements, CASE_COUNT)
   }
-}
-
-/** Returns the fix with a sentence for each thing that it makes worse, apart from the measures in `mayRise`. */
-function addTradeOffs({ fix, costs }: ConfirmedFix<FixOption>, mayRise: readonly string[]): Fix {
-  const tradeOffs: string[] = []
-  for (const cost of costs) {
-    // A cost is what gets worse under one fault, and each of its moves is one measure that changes.
-    const moves = cost.moves.filter(({ id }) => !mayRise.includes(id))
-    if (moves.length > 0) tradeOffs.push(describeTradeOff({ ...cost, moves }))
-  }
-  return tradeOffs.length > 0 ? { ...fix, tradeOffs } : fix
 }
 
 function isGoodRun<Measure>(

@@ -1,143 +1,88 @@
-// Explains the changes that a review proposes: what each one gains, what it costs, and whether an upgrade would do too.
-// For example, a longer delivery timeout gets the result
-// "Benefit: if a follower stalls, no records fail (today, 21 records fail)".
+// Says why the review proposes each of its changes, and whether an upgrade would do too. For example, a longer delivery
+// timeout "is needed for the requirement “no records fail” if a follower stalls". What all changes gain and cost together is
+// in their table (analysis/answer/proposal.ts).
 //
-// The search (causes/valueSearch.ts) has already chosen the changes, which are in `search.chosen`.
-//
-// The system has one variant, with index 0.
+// The search has already chosen the changes, which are in `search.chosen`. The system has one variant, with index 0.
 
-import { describeTriedChange } from '../../analysis/advice/changeWords.ts'
+import { describeChange } from '../../analysis/advice/changeWords.ts'
+import { writeRemedyNote } from '../../analysis/advice/remedies/triedChange.ts'
 import type { FailureRequirement, Probes } from '../../analysis/advice/requirements/probes.ts'
-import { adviceOfSearch, type SearchedAdvice } from '../../analysis/advice/requirements/searchedAdvice.ts'
+import { listNeededChanges, type NeededChange } from '../../analysis/advice/requirements/searchedAdvice.ts'
 import { type Chosen, candidatesIn, stepsOf, type ValueSearch } from '../../analysis/advice/requirements/valueSearch.ts'
-import type { Advice, Cost } from '../../analysis/results/analysis.ts'
 import { applyValueChanges } from '../../analysis/results/applied.ts'
-import { formatRequirement } from '../../analysis/trials/requirement.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { fixesBetween } from '../../base/kafka/fixes.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { setSwitch } from '../../base/scenario/switches.ts'
-import { describeBenefitIn, describeReasonIn } from './benefit.ts'
 import type { ReviewSearch } from './corrections.ts'
-import { failureScenarioOf } from './failureCases.ts'
-import type { ComparedFailure } from './failureComparison.ts'
-import { costsInFailures, type FailureCost, isListed, shownMeasuresOf } from './failureCosts.ts'
+import { type ComparedFailure, isListed } from './failureComparison.ts'
 import { asClause } from './findings.ts'
-import { describeAsCondition } from './words.ts'
+import type { ReviewAdvice } from './types.ts'
+import { describeAsCondition, describeRequirement } from './words.ts'
 
-/** The advice names this many costs for each measure. The list of failures shows the others. */
-const COSTS_PER_MEASURE = 2
-
-type CostWithCause = { readonly cost: Cost; readonly cause: Chosen }
+const VERIFIED = 'This change was tested in every failure, together with any other proposed changes.'
 
 /** Returns an advice for each change of the search. `failures` have the full tests without any change and with all of them. */
-export function* adviceOfReview(search: ReviewSearch, failures: readonly ComparedFailure[]): Experiment<Advice[]> {
-  const listedFailures = failures.filter(isListed)
-  const drafts = yield* draftAdvice(search, failures)
-  const namedCosts = listNamedCosts(failures, drafts)
-  const costsWithCauses = yield* together(namedCosts.map((cost) => findCauseOfCost(search, cost)))
+export function* adviceOfReview(
+  search: ReviewSearch,
+  failures: readonly ComparedFailure[],
+): Experiment<ReviewAdvice[]> {
+  const neededChanges = yield* listNeededChanges(search)
   const upgradeNotes = yield* findUpgradeNotes(search)
-  const warning = describeNewlyUntested(listedFailures)
+  const warning = describeNewlyUntested(failures.filter(isListed))
 
-  const costsOf = (chosen: Chosen): Cost[] =>
-    costsWithCauses.filter(({ cause }) => cause === chosen).map(({ cost }) => cost)
-
-  const forRequirements = drafts.map((draft): Advice => {
-    const { need: draftedNeed, chosen, gain: _, withOthers, ...draftedAdvice } = draft
-    // The search gives each change one need that is missed without it. If there is only one change, it explains all gains,
-    // so the largest one can be shown.
-    const need = drafts.length === 1 ? findLargestGain(search, draftedNeed, failures) : draftedNeed
+  const forRequirements = neededChanges.map((change): ReviewAdvice => {
+    const { chosen, settings } = change
+    // The search gives each change one need that is missed without it. A single change explains all gains, so the largest
+    // one can be named.
+    const isAlone = neededChanges.length === 1
+    const need = isAlone ? findLargestGain(search, change.need, failures) : change.need
     const failure = failures[need.failureIndex]
-    const benefit = describeBenefitIn(failure, need)
-    const result = benefit
-      ? `${benefit}${describeSharing(draft, drafts)}`
-      : describeReasonIn(failure, need, drafts.length > 1 ? withOthers : undefined)
-    const notes = [warning, draft.note, upgradeNotes.get(chosen)].filter(Boolean)
-
+    const notes = [warning, writeRemedyNote(chosen.candidate.remedy, search.changed), upgradeNotes.get(chosen)]
     const isVerified = !warning && failure.after.statusAt(need.index) === 'holds'
     return {
-      ...draftedAdvice,
-      result,
-      shortResult: result,
-      lacksBenefit: benefit === undefined,
-      note: notes.join(' ') || undefined,
-      ...(isVerified && {
-        verified: 'This change was tested in every failure, together with any other proposed changes.',
-      }),
-      costs: withOtherMeasures(costsOf(chosen), draft.costs),
+      ...describeChange(search.changed, settings, notes),
+      reason: describeReason(failure, { ...change, need }, isAlone),
+      verified: isVerified ? VERIFIED : undefined,
     }
   })
-
   const forFindings = search.chosen
     .filter(({ need }) => !need)
-    .map((chosen) => adviseOnFinding(search, chosen, costsOf(chosen), warning))
+    .map((chosen) => adviseOnFinding(search, chosen, warning))
   return [...forRequirements, ...forFindings.filter((advice) => advice !== undefined)]
 }
 
-/** Adds the costs from the search's few runs, unless the full tests have a figure for all their measures. */
-function withOtherMeasures(tested: readonly Cost[], probed: readonly Cost[]): Cost[] {
-  const testedIds = tested.flatMap(({ measures }) => measures)
-  const isRepeated = ({ measures }: Cost): boolean =>
-    measures.length > 0 && measures.every((id) => testedIds.includes(id))
-  return [...tested, ...probed.filter((cost) => !isRepeated(cost))]
+/**
+ * Some changes only limit the harm of the others. For example, writes go on today if a follower stalls. With acks=all, they
+ * stop for too long, unless the lag time is shorter too.
+ */
+function describeReason(
+  { before, after }: ComparedFailure,
+  { need, withOthers }: NeededChange,
+  isAlone: boolean,
+): string {
+  const required = `the requirement “${describeRequirement(need.requirement)}” ${describeAsCondition(after.failure)}`
+  if (after.statusAt(need.index) === 'fails') return `This change is not enough for ${required}`
+  if (before.statusAt(need.index) !== 'holds') return `This change is needed for ${required}`
+  const isMetWithout = isAlone || (withOthers.isMet && withOthers.keysToChange.length === 0)
+  if (isMetWithout) return `This change adds a safety margin ${describeAsCondition(after.failure)}`
+  return `With only the other changes, the system would not meet ${required}`
 }
 
 /** Returns the advice for a fix of the configuration check, or undefined if other changes have replaced all its values. */
 function adviseOnFinding(
   search: ReviewSearch,
   { change }: Chosen,
-  measuredCosts: readonly Cost[],
   warning: string | undefined,
-): Advice | undefined {
+): ReviewAdvice | undefined {
   const finding = search.fixes.find((fix) => fix.change === change)?.finding
   const settings = stepsOf(search.chosen).filter((step) => change.settings.includes(step))
   if (!finding || settings.length === 0) return undefined
-
-  const apply = (scenario: Scenario, variant: number): Scenario => applyValueChanges(scenario, variant, settings)
-  const described = describeTriedChange({ scenario: search.changed, settings, apply, costs: [] })
-  const result = `This is proposed because ${asClause(finding)}`
-  // An advice must name one requirement. This one keeps them all, so it takes the first.
-  const [{ requirement }] = search.probes.needs
   return {
-    ...described,
-    measure: requirement.id,
-    requirement: formatRequirement(requirement),
-    result,
-    shortResult: result,
-    lacksBenefit: true,
-    note: warning,
-    costs: [...measuredCosts, ...described.costs],
+    ...describeChange(search.changed, settings, [warning]),
+    reason: `This is proposed because ${asClause(finding)}`,
   }
-}
-
-/** Returns the costs that remain where a change limits the harm of the others, and then the largest in each measure. */
-function listNamedCosts(failures: readonly ComparedFailure[], drafts: readonly SearchedAdvice[]): FailureCost[] {
-  const isAboutNeed = ({ id, tests }: FailureCost): boolean =>
-    drafts.some(({ need }) => need.requirement.id === id && tests.includes(failures[need.failureIndex].after))
-  const listedFailures = failures.filter(isListed)
-  const costsByMeasure = shownMeasuresOf(failures).map((id) => costsInFailures(listedFailures, id))
-  const largest = costsByMeasure.flatMap((costs) => costs.slice(0, COSTS_PER_MEASURE))
-  return [...new Set([...costsByMeasure.flat().filter(isAboutNeed), ...largest])]
-}
-
-/** Returns the search's own advice. Its costs get the worst values of the full tests, which its few probes can miss. */
-function draftAdvice(search: ValueSearch, failures: readonly ComparedFailure[]): Experiment<SearchedAdvice[]> {
-  const listedFailures = failures.filter(isListed)
-  const shownMeasures = shownMeasuresOf(failures)
-  return adviceOfSearch(search, {
-    costsOf(failureIndex, measureId) {
-      // `adviceOfReview` adds the costs in the shown measures by itself. A failure that the review does not list has no costs.
-      if (shownMeasures.includes(measureId) || !listedFailures.includes(failures[failureIndex])) return []
-      return costsInFailures([failures[failureIndex]], measureId).map(({ cost }) => cost)
-    },
-  })
-}
-
-/** Returns a sentence to add to a benefit that several changes bring together, or an empty string. */
-function describeSharing(draft: SearchedAdvice, drafts: readonly SearchedAdvice[]): string {
-  const sharesNeed = drafts.some((other) => other.need === draft.need && other.chosen !== draft.chosen)
-  return sharesNeed ? '. This result also needs another of the proposed changes' : ''
 }
 
 /**
@@ -162,23 +107,6 @@ function findLargestGain(
   return largest
 }
 
-/** Repeats the run of a cost without each change in turn. The cause is the change without which that run is best. */
-function* findCauseOfCost(
-  { system, chosen }: ValueSearch,
-  { cost, id: measureId, tests: [test], worst }: FailureCost,
-): Experiment<CostWithCause> {
-  if (chosen.length === 1) return { cause: chosen[0], cost }
-  // For each change, run the worst case (`where`) of the cost with all the other changes.
-  const results = yield chosen.map((omitted) => {
-    const otherChanges = chosen.filter((change) => change !== omitted)
-    const scenario = failureScenarioOf(applyValueChanges(system, 0, stepsOf(otherChanges)), test.failure)
-    return test.cases.trialOf(worst.where, scenario, [measureId])
-  })
-  const values = results.map(({ measured }) => measured?.readings[measureId]?.value ?? Infinity)
-  const bestIndex = values.indexOf(Math.min(...values))
-  return { cause: chosen[bestIndex], cost }
-}
-
 /**
  * Returns a sentence for each change that only works around a bug of the release. An upgrade also brings other defaults,
  * so without that change the probes must pass both with the bug fix alone and with the whole upgrade.
@@ -201,7 +129,10 @@ function* findUpgradeNotes({ probes, system, chosen, unmet }: ValueSearch): Expe
       // Changes that already have a note are left out too, so that the user can drop all of them after the upgrade.
       const remainingChanges = chosen.filter((other) => other !== change && !notes.has(other))
       const withoutChange = applyValueChanges(system, 0, stepsOf(remainingChanges))
-      const fixedSystems = [setSwitch(withoutChange, 0, bugFix, true), upgrade.apply(withoutChange, 0)]
+      const fixedSystems = [
+        setSwitch(withoutChange, 0, bugFix, true),
+        applyValueChanges(withoutChange, 0, upgrade.settings),
+      ]
       // The change's own need takes fewer runs than all needs, so it comes first.
       if (!(yield* meetAll(probes, fixedSystems, [change.need]))) continue
       if (yield* meetAll(probes, fixedSystems, metNeeds)) notes.set(change, note)

@@ -29,6 +29,12 @@ export type ComparedFailure = {
   readonly warning: string | undefined
 }
 
+/** Returns whether a failure is in the review's list. Some failures are listed only if they miss a requirement, today or with the changes. */
+export function isListed({ before, after }: Pick<ComparedFailure, 'before' | 'after'>): boolean {
+  if (!before.failure.isListedOnlyIfFailing) return true
+  return before.statusFor() === 'fails' || after.statusFor() === 'fails'
+}
+
 export class FailureComparison {
   /** Undefined until `test` has ended. */
   result: ComparedFailure | undefined

@@ -7,12 +7,11 @@
 // A band is run like the trial that gave the failure its value: for as long, and with the same reduction of a large system.
 // A run in the lab can be exact, or end sooner, and so have another figure.
 
+import { NOTICED_MS } from '../../analysis/results/compare.ts'
 import type { Requirement } from '../../analysis/results/requirementTypes.ts'
 import type { Run } from '../../analysis/results/run.ts'
 import type { ShownRun } from '../../analysis/results/view.ts'
-import { type Case, Cases } from '../../analysis/trials/cases.ts'
-import { isSameCase } from '../../analysis/trials/compare.ts'
-import { NOTICED_MS } from '../../analysis/trials/fix.ts'
+import { type Case, Cases, isSameCase } from '../../analysis/trials/cases.ts'
 import { holds } from '../../analysis/trials/requirement.ts'
 import { memoize } from '../../base/core/memoize.ts'
 import type { Trial } from '../../base/runs/trial.ts'

@@ -6,10 +6,10 @@
 //
 // Each band has only one variant, which is the 0 in the calls below.
 
+import { NOTICED_MS } from '../../analysis/results/compare.ts'
 import { timersBehind } from '../../analysis/results/picture/pictureQuestion.ts'
 import { waitEndingOf } from '../../analysis/results/picture/waitEnding.ts'
 import { measuredWaitOf } from '../../analysis/results/waits/measuredParts.ts'
-import { NOTICED_MS } from '../../analysis/trials/fix.ts'
 import { lengthOf, totalLengthOf } from '../../base/core/range.ts'
 import { type Timer, timerWithKey } from '../../base/core/timers.ts'
 import { inputOf } from '../../base/scenario/inputs/inputs.ts'

@@ -19,7 +19,7 @@ import {
 } from '../../analysis/advice/requirements/valueSearch.ts'
 import { MARGIN } from '../../analysis/results/remedy.ts'
 import type { Case } from '../../analysis/trials/cases.ts'
-import { isSameCase } from '../../analysis/trials/compare.ts'
+import { isSameCase } from '../../analysis/trials/cases.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../base/scenario/configRejections.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'

@@ -2,26 +2,23 @@
 // user's proposal, a draft, or a result of the search.
 //
 // For example, a user proposes `delivery.timeout.ms=60000`. If records fail today while a follower stalls, and no longer
-// do with that value, the advice says "Benefit: the system now meets the requirements if a follower stalls".
+// do with that value, the advice says "The system now meets the requirements if a follower stalls".
 
-import { describeTriedChange } from '../../analysis/advice/changeWords.ts'
-import { writeBenefit } from '../../analysis/causes/effects.ts'
-import type { Advice, Cost } from '../../analysis/results/analysis.ts'
-import { applyValueChanges } from '../../analysis/results/applied.ts'
+import { describeChange } from '../../analysis/advice/changeWords.ts'
+import { proposeIn } from '../../analysis/answer/proposal.ts'
 import type { TestedStatus } from '../../analysis/results/notes/untested.ts'
 import { formatRequirement } from '../../analysis/trials/requirement.ts'
 import { formatList } from '../../base/core/text/grammar.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
-import { describeSmallerGain } from './benefit.ts'
-import { type ComparedFailure, FailureComparison } from './failureComparison.ts'
-import { costsInFailures, isListed, shownMeasuresOf } from './failureCosts.ts'
+import { type Scenario, withWorld } from '../../base/scenario/scenario.ts'
+import { type ComparedFailure, FailureComparison, isListed } from './failureComparison.ts'
 import { FAILURES_AT_ONCE, type FailureTest, failureTestsOf } from './failureTest.ts'
 import { findRisks } from './findings.ts'
 import type { Proposed } from './proposal.ts'
 import type { ReviewQuestion } from './question.ts'
 import { resumable } from './resumable.ts'
 import type { Today } from './today.ts'
-import type { Changes, SettingFinding, Unmet } from './types.ts'
+import type { Changes, ReviewAdvice, SettingFinding, Unmet } from './types.ts'
 import { describeAsCondition, describeRequirement, formatFailureCount } from './words.ts'
 
 /** What is known about the changes, apart from their failures. */
@@ -41,6 +38,8 @@ export class ProposalTest {
   readonly comparisons: readonly FailureComparison[]
   /** Whether there are changes that can be run. */
   readonly hasChanges: boolean
+  /** The comparison of today with the changes, if both can be run. */
+  private readonly comparison: Scenario | undefined
 
   /** The findings with the changes. Undefined until `check` has ended. */
   checked: readonly SettingFinding[] | undefined
@@ -55,6 +54,8 @@ export class ProposalTest {
     const isAccepted = rejection === undefined
     const isAsToday = isAccepted && newValues.length === 0
     this.hasChanges = isAccepted && newValues.length > 0
+    const canCompare = this.hasChanges && today.rejection === undefined
+    this.comparison = canCompare ? proposeIn(withWorld(today.system, { faults: [] }), newValues) : undefined
     this.tests = isAsToday ? today.tests : failureTestsOf(question, system, failures)
     // `today.unchanged` is empty if Kafka rejects today's settings. A failure is then compared with itself.
     this.comparisons = this.hasChanges
@@ -95,56 +96,42 @@ export class ProposalTest {
     const isUsersValidProposal = origin.isOwn && !rejection
     const latestTests = this.comparisons.map((comparison) => comparison.result?.after ?? comparison.after)
     const unmet = isUsersValidProposal ? latestTests.flatMap(listUnmetRequirements) : []
-    return { ...origin, proposal, system, rejection, advice, unmet }
+    return { ...origin, proposal, system, rejection, advice, unmet, comparison: this.comparison }
   }
 
   /** Returns the advice for all values. It is about the failures that have their verdicts so far. */
-  private buildAdvice(): Advice {
+  private buildAdvice(): ReviewAdvice {
     const { system, steps: newValues } = this.proposed
-    const change = describeTriedChange({
-      scenario: system,
-      settings: newValues,
-      apply: (scenario, variant) => applyValueChanges(scenario, variant, newValues),
-      costs: [],
-    })
     const finishedFailures = this.comparisons.map(({ result }) => result).filter((result) => result !== undefined)
     const isFinished = finishedFailures.length === this.comparisons.length
     // Some failures are listed only if they miss a requirement. Those that are not listed have no part in the advice.
     const listedFailures = finishedFailures.filter(isListed)
 
-    const result = this.describeGain(listedFailures, isFinished)
     const isVerified = isFinished && listedFailures.every(({ after }) => after.statusFor() === 'holds')
-    // An advice must name one measure and one requirement. This one is about all of them, so it takes the first.
-    const [firstRequirement] = this.tests[0].required
     return {
-      ...change,
-      measure: firstRequirement.id,
-      requirement: formatRequirement(firstRequirement),
-      result,
-      shortResult: result,
-      note: this.describeDrawbacks(listedFailures),
-      ...(isVerified && { verified: 'These values were tested in every failure.' }),
-      costs: [...listCosts(listedFailures), ...change.costs],
+      ...describeChange(system, newValues),
+      reason: this.describeFixed(listedFailures, isFinished),
+      warning: this.describeBroken(listedFailures),
+      verified: isVerified ? 'These values were tested in every failure.' : undefined,
     }
   }
 
   /** Returns which failures the changes fix. It is empty while none is fixed, but one still could be. */
-  private describeGain(failures: readonly ComparedFailure[], isFinished: boolean): string {
+  private describeFixed(failures: readonly ComparedFailure[], isFinished: boolean): string {
     const fixed = failures.filter(
       (failure) => failure.after.statusFor() === 'holds' && this.statusToday(failure) !== 'holds',
     )
-    if (fixed.length > 0) return writeBenefit([`the system now meets the requirements ${nameFailures(fixed)}`])
+    if (fixed.length > 0) return `The system now meets the requirements ${nameFailures(fixed)}`
     // A quick review confirms nothing, but it does show which problems are gone from its runs.
     const improved = failures.filter(
       (failure) => failure.after.statusFor() === 'not tested' && this.statusToday(failure) === 'fails',
     )
-    if (improved.length > 0) return writeBenefit([`the runs no longer miss a requirement ${nameFailures(improved)}`])
-    if (!isFinished) return ''
-    return describeSmallerGain(failures) ?? 'This does not fix any failure'
+    if (improved.length > 0) return `The runs no longer miss a requirement ${nameFailures(improved)}`
+    return isFinished ? 'This does not fix any failure' : ''
   }
 
   /** Returns warnings about the failures whose verdict is worse than today's. */
-  private describeDrawbacks(failures: readonly ComparedFailure[]): string | undefined {
+  private describeBroken(failures: readonly ComparedFailure[]): string | undefined {
     const newlyFailing = failures.filter(
       (failure) => failure.after.statusFor() === 'fails' && this.statusToday(failure) !== 'fails',
     )
@@ -171,13 +158,6 @@ export class ProposalTest {
 function nameFailures(failures: readonly ComparedFailure[]): string {
   if (failures.length > MAX_NAMED_FAILURES) return `in ${formatFailureCount(failures.map(({ after }) => after))}`
   return formatList(failures.map(({ after }) => describeAsCondition(after.failure)))
-}
-
-/** Returns what gets worse in these failures, measure by measure. */
-function listCosts(failures: readonly ComparedFailure[]): Cost[] {
-  if (failures.length === 0) return []
-  const failureCosts = shownMeasuresOf(failures).flatMap((measureId) => costsInFailures(failures, measureId))
-  return failureCosts.map(({ cost }) => cost)
 }
 
 function listUnmetRequirements(test: FailureTest): Unmet[] {

@@ -10,7 +10,7 @@ import { KnownTrials } from '../../base/runs/knownTrials.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { addCause, addNearMiss, addNotes } from './details.ts'
-import { isListed } from './failureCosts.ts'
+import { isListed } from './failureComparison.ts'
 import { notesOfTest } from './failureResult.ts'
 import { labReviewOf } from './failures.ts'
 import { FAILURES_AT_ONCE, type FailureTest } from './failureTest.ts'
@@ -40,8 +40,8 @@ const MAX_TRACE_BYTES = 100_000_000
 /** For reviews that follow each other as the user edits. It has room for all runs of a review, also those with a trace. */
 export const knownTrialsForEdits = (): KnownTrials => new KnownTrials(MAX_KEY_CHARACTERS, MAX_TRACE_BYTES)
 
-/** What the user is looking at. `failure` is the id of the selected one. Without `needsAllCauses`, only that failure gets its cause. */
-export type Focus = { readonly failureId?: string | undefined; readonly needsAllCauses: boolean }
+/** What the user reads. The failure with `failureId` is selected, and gets its cause in any case. `causes` says which others do. */
+export type Focus = { readonly failureId?: string | undefined; readonly causes: 'none' | 'failing' | 'all' }
 
 type Watcher = {
   /** Gets the review as far as it is known, at once and then often. Without it, nobody would see a first draft, so there is none. */
@@ -105,7 +105,7 @@ export class ReviewWork {
     const works = this.worksOf(question)
     let progress = 0
     yield* this.scheduler.run(
-      () => inOrderOfUrgency(works, focus?.() ?? { needsAllCauses: true }, onProgress !== undefined),
+      () => inOrderOfUrgency(works, focus?.() ?? { causes: 'all' }, onProgress !== undefined),
       () => {
         if (!onProgress) return
         const review = resultOf(question, works)
@@ -151,7 +151,7 @@ const runFirstCases = (works: readonly VariantWork[]): Experiment<unknown> =>
 /** All work of a review. The scheduler starts it again after each chunk of trials. */
 function* inOrderOfUrgency(
   works: readonly VariantWork[],
-  { failureId, needsAllCauses }: Focus,
+  { failureId, causes }: Focus,
   wantsDraft: boolean,
 ): Experiment<void> {
   const searches = works.flatMap(({ search }) => search ?? [])
@@ -169,7 +169,10 @@ function* inOrderOfUrgency(
   yield* together(selected().flatMap((test) => [addCause(test), addNearMiss(test)]))
   const tests = works.flatMap((work) => work.finishedTests())
   yield* together(tests.map(addNearMiss), 2 * FAILURES_AT_ONCE)
-  yield* together(tests.map(needsAllCauses ? addCause : addNotes), 2 * FAILURES_AT_ONCE)
+  const needsCause = (test: FailureTest): boolean =>
+    causes === 'all' || (causes === 'failing' && test.statusFor() === 'fails')
+  const details = tests.map((test) => (needsCause(test) ? addCause(test) : addNotes(test)))
+  yield* together(details, 2 * FAILURES_AT_ONCE)
 }
 
 /** The review as far as it is known. */

@@ -4,6 +4,7 @@
 // deadline of 90 s none fails, but writes stop for 61 s. With a request timeout of 10 s, the producer finds the new leader
 // sooner, and the deadline can stay. If another failure needs the same long deadline anyway, the smaller set of changes stays.
 
+import { outlastsPause } from '../../analysis/advice/findValue.ts'
 import type { FailureRequirement, Probes } from '../../analysis/advice/requirements/probes.ts'
 import {
   type Candidate,
@@ -16,7 +17,6 @@ import {
   type ValueSearch,
   withoutMargin,
 } from '../../analysis/advice/requirements/valueSearch.ts'
-import { pauseHarms } from '../../analysis/causes/pauseHarm.ts'
 import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
@@ -58,7 +58,7 @@ export function* withShorterOutage(
   const needs = neededTimeouts.flatMap(({ need }) => need ?? [])
   const isBetter =
     (yield* shortensOutage(search.probes, chosenSystem, alternativeSystem, needs)) &&
-    !(yield* pauseHarms(search.probes.model, chosenSystem, alternativeSystem, { length: LONG_PAUSE_MS }))
+    (yield* outlastsPause(search.probes.model, chosenSystem, LONG_PAUSE_MS)({ scenario: alternativeSystem }))
   return isBetter ? alternative : chosen
 }
 

@@ -6,11 +6,12 @@
 
 import { median } from '../../analysis/causes/gain.ts'
 import type { WaitBar } from '../../analysis/export/document/blocks.ts'
-import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
+import { NOTICED_MS } from '../../analysis/results/compare.ts'
 import { formatCounted } from '../../analysis/results/measures.ts'
-import { NOTICED_MS } from '../../analysis/trials/fix.ts'
+import type { ChangeDirection } from '../../analysis/results/outcomes/amount.ts'
+import { judgeOneCase } from '../../analysis/results/outcomes/judge.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
-import { keepsGrowing, type Measure, type Reading } from '../../base/core/measure.ts'
+import { keepsGrowing, type Reading, type Readings } from '../../base/core/measure.ts'
 import { capitalize } from '../../base/core/text/grammar.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import { labReviewOf } from './failures.ts'
@@ -130,21 +131,15 @@ export function hasArrow(
   const failsToday = buildReviewCell(review, today, measureId).tone === 'failed'
   const failsWithProposal = buildReviewCell(review, proposed, measureId).tone === 'failed'
   if (failsToday !== failsWithProposal) return true
-  return differsIn(review, measureId, today, proposed) && !isWorseByTiming(review, measureId, today, proposed)
+  return differsIn(measureId, today, proposed) && !isWorseByTiming(measureId, today, proposed)
 }
 
 /** Returns whether the changes have a worse value only because of a timing in which today's settings have it too. */
-function isWorseByTiming(
-  { system }: Review,
-  measureId: string,
-  today: FailureResult,
-  proposed: FailureResult,
-): boolean {
-  const measure = labOf(system).measures[measureId]
-  const is = proposed.outcomes[measureId]?.reading
-  const isWorseThan = (was: Reading | undefined): boolean => !was || !is || compareWorst(measure, was, is) === 'worse'
-  if (!isWorseThan(today.outcomes[measureId]?.reading)) return false
-  return !(today.sharedRuns ?? []).every(({ readings }) => isWorseThan(readings[measureId]))
+function isWorseByTiming(measureId: string, today: FailureResult, proposed: FailureResult): boolean {
+  const isWorseThan = (was: Readings): boolean =>
+    !was[measureId] || judgeWorst(measureId, today, was, worstReadingsOf(proposed)) === 'worse'
+  if (!isWorseThan(worstReadingsOf(today))) return false
+  return !(today.sharedRuns ?? []).every(({ readings }) => isWorseThan(readings))
 }
 
 /**
@@ -152,22 +147,24 @@ function isWorseByTiming(
  * little, so a small difference does not count.
  */
 export function differsIn(
-  { system }: Review,
   measureId: string,
-  resultBefore: FailureResult | undefined,
-  resultAfter: FailureResult | undefined,
+  before: FailureResult | undefined,
+  after: FailureResult | undefined,
 ): boolean {
-  const was = resultBefore?.outcomes[measureId]?.reading
-  const is = resultAfter?.outcomes[measureId]?.reading
-  if (!was || !is) return false
-  return compareWorst(labOf(system).measures[measureId], was, is) !== 'same'
+  if (!before || !after) return false
+  return judgeWorst(measureId, before, worstReadingsOf(before), worstReadingsOf(after)) !== undefined
 }
 
-/** Compares the worst values of the same timings. A count of records varies more with the timing than a wait does. */
-export function compareWorst(measure: Measure, was: Reading, is: Reading): ReturnType<typeof compareReadings> {
-  const threshold = measure.unit === 'ms' ? thresholds.worstCase : thresholds.sameCase
-  return compareReadings(measure, was, is, threshold)
-}
+/** Asks the judge of the table about the worst values of a failure, as if they were one run on each side. */
+const judgeWorst = (
+  measureId: string,
+  { declared }: FailureResult,
+  was: Readings,
+  is: Readings,
+): ChangeDirection | undefined => judgeOneCase(declared, measureId, [was, is])
+
+const worstReadingsOf = ({ outcomes }: FailureResult): Readings =>
+  Object.fromEntries(Object.entries(outcomes).map(([id, outcome]) => [id, outcome?.reading]))
 
 /**
  * Returns a text for each variant's result of one failure, such as `Writes stop: 32 s (worse)`. It has the values that
@@ -178,10 +175,8 @@ export function comparedValuesOf(review: Review, resultByVariant: readonly (Fail
   const failures = resultByVariant.filter((failure) => failure !== undefined)
 
   function isWorseThan(id: string, failure: FailureResult, otherResult: FailureResult | undefined): boolean {
-    const reading = failure.outcomes[id]?.reading
-    const otherReading = otherResult?.outcomes[id]?.reading
-    if (!reading || !otherReading) return false
-    return compareReadings(measures[id], otherReading, reading, thresholds.otherCase) === 'worse'
+    if (!otherResult) return false
+    return judgeWorst(id, otherResult, worstReadingsOf(otherResult), worstReadingsOf(failure)) === 'worse'
   }
 
   function isWorthShowing(id: string, failure: FailureResult): boolean {

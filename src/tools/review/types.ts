@@ -1,6 +1,7 @@
 // A review runs one system through all its failures, and finds one set of changes. Times are in ms.
 
-import type { Advice, NearMiss } from '../../analysis/results/analysis.ts'
+import type { ProposalTable, ProposedChange } from '../../analysis/answer/proposal.ts'
+import type { NearMiss } from '../../analysis/results/analysis.ts'
 import type { TestedStatus } from '../../analysis/results/notes/untested.ts'
 import type { Doubt, Requirement } from '../../analysis/results/requirementTypes.ts'
 import type { Case } from '../../analysis/trials/cases.ts'
@@ -118,13 +119,21 @@ export type Unmet = {
   readonly requirement: string
   /** What remains, and a change of the design that meets it. A document says each once, for all failures that have it. */
   readonly sentences: readonly string[]
-  readonly design?: Advice | undefined
+  readonly design?: ProposedChange | undefined
 }
 
 /** New values, by the ids of their inputs. */
 export type Proposal = readonly { readonly id: string; readonly value: Value }[]
 
-export type Changes = {
+export type ReviewAdvice = ProposedChange & {
+  /** What the change is proposed for, without a period. It is empty while that is not known. */
+  readonly reason: string
+  /** For a draft or the user's own values: sentences about the failures whose verdict is worse than today's. */
+  readonly warning?: string | undefined
+}
+
+/** Its table compares today with all changes. */
+export type Changes = ProposalTable & {
   /** True if they are the user's proposal, and not the result of the search. */
   readonly isOwn: boolean
   /** True while the search can still replace them. */
@@ -133,10 +142,10 @@ export type Changes = {
   /** Sentences that say why the user's proposal cannot be tested. There is then no advice, and no failure has a run or a status. */
   readonly rejection?: string | undefined
   /**
-   * Each has the result of the failure that needs it most. All were tested together. The user's proposal and a draft have 1
+   * Each names the failure that needs it most. All were tested together. The user's proposal and a draft have 1
    * advice with all their values.
    */
-  readonly advice: readonly Advice[]
+  readonly advice: readonly ReviewAdvice[]
   /** The system with all of them, with 1 variant. */
   readonly system: Scenario
   /** In the same order as the failures without the changes. */

@@ -4,25 +4,24 @@
 // the review could reach is 11 s"), and which change of the design would help. Such a change alters what the system is made of, so no
 // configuration file has it.
 
-import { describeTriedChange } from '../../analysis/advice/changeWords.ts'
+import { describeChange } from '../../analysis/advice/changeWords.ts'
 import type { TriedChange } from '../../analysis/advice/remedies/triedChange.ts'
 import type { FailureRequirement, Probed } from '../../analysis/advice/requirements/probes.ts'
 import { candidatesIn, stepsOf, type ValueSearch } from '../../analysis/advice/requirements/valueSearch.ts'
 import { describeWaitParts, traceFailureCase } from '../../analysis/causes/tracedCase.ts'
-import type { Advice } from '../../analysis/results/analysis.ts'
 import { appliedOf, applyValueChanges, type ValueChange } from '../../analysis/results/applied.ts'
 import { compareReadings, thresholds } from '../../analysis/results/compare.ts'
 import type { Remedy } from '../../analysis/results/remedy.ts'
 import { passes } from '../../analysis/trials/check.ts'
 import { formatRequirement } from '../../analysis/trials/requirement.ts'
 import { formatResultDuration } from '../../base/core/text/duration.ts'
-import { capitalize, formatList } from '../../base/core/text/grammar.ts'
+import { formatList } from '../../base/core/text/grammar.ts'
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { FailureCases } from './failureCases.ts'
 import type { FailureTest } from './failureTest.ts'
-import type { Failure, Unmet } from './types.ts'
-import { describeAsCondition, describeRequirement } from './words.ts'
+import type { Unmet } from './types.ts'
+import { describeRequirement } from './words.ts'
 
 /** A change of the design must meet its need in this many cases, each with another seed and start of the faults. */
 const DESIGN_CASES = 8
@@ -60,7 +59,7 @@ export function* findUnmetRequirements(
       failure: failure.id,
       requirement: formatRequirement(need.requirement),
       sentences: [describeFailedSearch(search.system, alikeNeeds), ...sentences],
-      design: design && buildDesignAdvice(design, need, failure),
+      design: design && describeChange(design.scenario, design.settings),
     }
   })
 }
@@ -87,19 +86,6 @@ function* findProspect(search: ValueSearch, need: FailureRequirement, test: Fail
     if (design.settings.some(({ id }) => id === 'partitions')) sentences.push(MORE_PARTITIONS)
   }
   return { need, sentences, design }
-}
-
-function buildDesignAdvice(design: DesignChange, need: FailureRequirement, failure: Failure): Advice {
-  const requirement = formatRequirement(need.requirement)
-  const gain = design.isMet ? capitalize(describeRequirement(need.requirement)) : 'The wait now ends'
-  const result = `${gain} ${describeAsCondition(failure)}`
-  return {
-    ...describeTriedChange({ ...design, costs: [] }),
-    measure: need.requirement.id,
-    requirement,
-    result,
-    shortResult: result,
-  }
 }
 
 /** Returns a list of the new values. Each setting is followed by where to set it, such as `(producer)`. */
@@ -150,7 +136,7 @@ function* findDesignChange(search: ValueSearch, need: FailureRequirement): Exper
 
   let firstThatEndsWait: TriedChange | undefined
   for (const design of designs) {
-    const [after] = yield* probes.probe(design.apply(changedSystem, 0), [need])
+    const [after] = yield* probes.probe(applyValueChanges(changedSystem, 0, design.settings), [need])
     // Any change shifts the random timing, so a design that does not help can pass by a few ms. It counts only if its value
     // clearly differs, and if it also passes in further cases.
     if (after.isMet && !isAboutTheSame(need, before, after)) {

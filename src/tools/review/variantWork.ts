@@ -2,7 +2,7 @@
 
 import { type Experiment, together } from '../../base/runs/trial.ts'
 import type { FailureComparison } from './failureComparison.ts'
-import { isListed } from './failureCosts.ts'
+import { isListed } from './failureComparison.ts'
 import type { FailureTest } from './failureTest.ts'
 import type { FoundChanges, ProposalTest } from './proposalTest.ts'
 import { ProposalSearch } from './search.ts'

@@ -2,20 +2,18 @@
 
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { costOf } from '../../../src/analysis/causes/effects.ts'
+import { keepsHealthy } from '../../../src/analysis/advice/findValue.ts'
+import { addsNoFailure, runToday } from '../../../src/analysis/advice/problems/today.ts'
 import { reportOf } from '../../../src/analysis/export/report.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { Baseline } from '../../../src/analysis/trials/compare.ts'
-import { findFirstFix } from '../../../src/analysis/trials/fix.ts'
-import { formatResultDuration } from '../../../src/base/core/text/duration.ts'
-import { setKafkaRelease, setSetting } from '../../../src/base/scenario/edit/edit.ts'
+import { setSetting } from '../../../src/base/scenario/edit/edit.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
-import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { timeoutAdviceFor } from '../../../src/labs/quorum/scenario/advice.ts'
+import { gainAndCostOf, valuesOf } from '../../support/advice.ts'
 import { IDLE_LOG } from '../../support/quorum/idleLog.ts'
 import { analyzed } from '../../support/results.ts'
-import { presetScenario, runOf } from '../../support/run.ts'
+import { modelOf, presetScenario, runOf } from '../../support/run.ts'
 import { transcript } from '../../support/transcript.ts'
 
 const links = [
@@ -38,17 +36,20 @@ const controllers = (faults: object[], config = {}) =>
 
 const pause = { kind: 'pause', node: 0, at: 2000, until: 2800 }
 
-function fixWith(scenario: Scenario, values: object) {
-  const changed = Object.entries(values).reduce((before, [key, value]) => setSetting(before, 0, key, value), scenario)
-  return perform(
-    findFirstFix(perform(Baseline.of(runScenario(scenario).model, scenario, 8)), [{ scenario: changed }], {}),
-  )
-}
+const optionOf = (scenario: Scenario, values: object) => ({
+  scenario: Object.entries(values).reduce((before, [key, value]) => setSetting(before, 0, key, value), scenario),
+})
 
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 
-test('timeouts that fail without a fault, but only with another leader, are rejected', () =>
-  expect(fixWith(controllers([pause]), { [FETCH]: 1700, 'controller.quorum.request.timeout.ms': 700 })).toBeUndefined())
+test('timeouts that fail without a fault, but only with another leader, are rejected', () => {
+  const scenario = controllers([pause])
+  const passes = (values) => perform(keepsHealthy(modelOf(scenario), scenario)(optionOf(scenario, values)))
+  expect([{ [FETCH]: 1700, 'controller.quorum.request.timeout.ms': 700 }, { [FETCH]: 4000 }].map(passes)).toEqual([
+    false,
+    true,
+  ])
+})
 
 test('a change that ends a wait by failing the record is rejected', () => {
   const scenario = parse({
@@ -56,39 +57,27 @@ test('a change that ends a wait by failing the record is rejected', () => {
     world: { faults: [{ kind: 'pause', node: 0, until: 50_000 }] },
     variants: [{ kafka: '4.4' }],
   })
-  expect(fixWith(scenario, { 'delivery.timeout.ms': 100_000 })).toBeDefined()
-  expect(fixWith(scenario, { 'delivery.timeout.ms': 35_000 })).toBeUndefined()
+  const passes = addsNoFailure(perform(runToday(modelOf(scenario), scenario)))
+  const results = [100_000, 35_000].map((ms) => perform(passes(optionOf(scenario, { 'delivery.timeout.ms': ms }))))
+  expect(results).toEqual([true, false])
 })
 
-test('the cost of a longer fetch timeout has the numbers of the run that it opens', () => {
-  const { text, scenario } = costOf(fixWith(controllers([pause]), { [FETCH]: 4000 }).costs[0])
-  const [before, after] = runScenario(scenario).readings.map(({ leaderless }) => formatResultDuration(leaderless.value))
-  expect(text).toBe(`If the leader is killed, the quorum has no leader for ${after} instead of ${before}.`)
-})
-
-test('a cost that keeps growing says so, and has no count', () => {
-  const scenario = withOnlyVariant(presetScenario('one-way-cuts'), 0)
-  const upgraded = { scenario: setKafkaRelease(scenario, 0, '4.0') }
-  const baseline = perform(Baseline.of(runScenario(scenario).model, scenario, 4))
-  const [counted] = perform(findFirstFix(baseline, [upgraded], {})).costs
-  expect(costOf(counted).text).toMatch(
-    /^In a run of \d+ s, a follower’s fetch timeout expires again and again \(without the change, a follower’s fetch timeout expires (once|twice|\d+ times)\)\.$/,
-  )
-})
+test('an upgrade that avoids the elections is offered, although a harmless timeout then keeps expiring', () =>
+  expect(analyzed(runScenario(presetScenario('one-way-cuts'))).advice[0].map(valuesOf)).toEqual([{ kafka: '4.0' }]))
 
 // biome-ignore format: a case is one line.
 test.each([
-  ['duplicates-after-pause', { 'enable.idempotence': 'true' }, true, /^$/],
-  ['slow-records', { 'max.poll.records': 150 }, true, /^If the consumers restart one by one, other consumers stop for [\d.]+ s\.$/],
-  ['consumer-pause', { 'session.timeout.ms': 10_000 }, false, /If a consumer pauses for 10 s, 1 consumer times out/],
-  ['killed-leader', { 'broker.session.timeout.ms': 6000 }, false, /If the leader pauses for 6 s, the cluster has 1 expired broker session/],
-  ['controller-crash', { [FETCH]: 1500 }, false, /If the leader pauses for 1.4 s, the quorum holds 1 (unnecessary )?election/],
-  ['short-delivery-timeout', { 'delivery.timeout.ms': 15_000 }, true, /buffer.memory/],
+  ['duplicates-after-pause', { 'enable.idempotence': 'true' }, true, undefined],
+  ['slow-records', { 'max.poll.records': 150 }, true, undefined],
+  ['consumer-pause', { 'session.timeout.ms': 10_000 }, false, /, if a consumer freezes for/],
+  ['killed-leader', { 'broker.session.timeout.ms': 6000 }, false, undefined],
+  ['controller-crash', { [FETCH]: 1500 }, false, /→.*, if /],
+  ['short-delivery-timeout', { 'delivery.timeout.ms': 15_000 }, true, undefined],
 ])('the first entry for %s is %j', (name, set, avoids, cost) => {
   const scenario = parse(readFileSync(new URL(`answers/${name}.json`, import.meta.url), 'utf8'))
-  const [first] = reportOf(analyzed(runScenario(scenario))).variants[0].changes
-  expect([first.set, 'advice' in first]).toEqual([set, avoids])
-  expect(first.cost ?? '').toMatch(cost)
+  const [first] = analyzed(runScenario(scenario)).advice[0]
+  expect([valuesOf(first), first.verified !== undefined]).toEqual([set, avoids])
+  if (cost) expect(gainAndCostOf(first)[1]).toMatch(cost)
 })
 
 test('a problem that only a later fault causes is stated, and the runs are not said to agree', () => {
@@ -126,7 +115,6 @@ test('a request timeout that is too short for a Fetch returns to its default', (
   const [remedy] = reportOf(analyzed(runScenario(scenario))).variants[0].changes
   expect(remedy).toMatchObject({
     change: 'Request timeout 2 s',
-    result: expect.stringMatching(/^Benefit: .*the quorum holds no .*\(without the change, the elections never end\)/),
     advice: expect.stringMatching(/^Verified(?!.*batches)/),
   })
 })
@@ -171,6 +159,6 @@ test('with jitter, a halved setting is confirmed although larger changes of othe
 })
 
 test('a producer that cannot keep up gets more throughput, not more time', () => {
-  const [changes] = analyzed(runOf(presetScenario('fast-producer'))).analysis.advice
+  const [changes] = analyzed(runOf(presetScenario('fast-producer'))).advice
   expect(changes.map(({ settings }) => settings[0].id)).toEqual(['batch.size'])
 })

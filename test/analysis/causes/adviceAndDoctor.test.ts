@@ -51,7 +51,7 @@ async function objectionsTo({ world, variants }, variant, keys, bounds = []) {
 test.each(sampledInputs(allPresets()))('no entry for $id adds a broken or risky finding', async ({ id, scenario }) => {
   const added = []
 
-  for (const [variant, changes] of analyzedPreset(scenario).analysis.advice.entries())
+  for (const [variant, changes] of analyzedPreset(scenario).advice.entries())
     for (const { apply, applied, settings, label } of changes) {
       const keys = settings.map((setting) => setting.id)
       const bounds = applied

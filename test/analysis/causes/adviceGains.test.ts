@@ -5,46 +5,35 @@ import { expect, test } from 'vitest'
 import { writtenTextsOf } from '../../../src/analysis/results/explanations/lines.ts'
 import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { cellOf, columnIdsOf } from '../../../src/analysis/results/table.ts'
+import { columnIdsOf } from '../../../src/analysis/results/table.ts'
 import { namedPartsOf } from '../../../src/analysis/results/waits/measuredParts.ts'
 import { setSetting } from '../../../src/base/scenario/edit/edit.ts'
 import { withSourcePreset } from '../../../src/base/scenario/findPreset.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
+import { ownGainOf } from '../../support/advice.ts'
 import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { analyzed } from '../../support/results.ts'
 import { presetScenario } from '../../support/run.ts'
 import { wholeRunTest } from '../../support/wholeRuns.ts'
 
 const read = (name: string) => parse(readFileSync(new URL(`advice/${name}.json`, import.meta.url), 'utf8'))
-const adviceIn = (name: string) => analyzed(runScenario(read(name))).analysis.advice[0]
+const adviceIn = (name: string) => analyzed(runScenario(read(name))).advice[0]
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 
 test.each([
-  ['new-address', ['networkaddress.cache.ttl'], /^Benefit: the client .*connects to its leader .*30 s instead of 60 s/],
-  ['nat-gateway', ['connections.max.idle.ms'], /120 ms instead of 30 s/],
-  ['advice-doubles-wait', ['kafka'], /^Benefit: writes stop for 1\d s instead of 30 s/],
-  [
-    'slow-quorum',
-    [FETCH, 'controller.quorum.request.timeout.ms'],
-    /the quorum holds no .*\(without the change, the quorum holds \d+ /,
-  ],
-])('the first change for %s sets %j', (name, ids, result) => {
+  ['new-address', ['networkaddress.cache.ttl'], /6\d s → 3\d s/],
+  ['nat-gateway', ['connections.max.idle.ms'], /30 s → 1\d\d ms/],
+  ['advice-doubles-wait', ['kafka'], /^Writes stop for 3\d s → 1\d s/],
+  ['slow-quorum', [FETCH, 'controller.quorum.request.timeout.ms'], /→ (0|none)/],
+])('the first change for %s sets %j', (name, ids, gain) => {
   const [first] = adviceIn(name)
-  expect([first.settings.map(({ id }) => id), first.result]).toEqual([ids, expect.stringMatching(result)])
+  expect([first.settings.map(({ id }) => id), ownGainOf(first)]).toEqual([ids, expect.stringMatching(gain)])
 })
 
 test('a change that adds a setting for the same result is left out', () =>
   expect(adviceIn('useless-second-change').map(({ settings }) => settings.length)).toEqual([1]))
-
-test('advice starts from the figure in the table, although its trials are reduced', () => {
-  const run = analyzed(runScenario(read('power-loss')))
-  const starts = run.analysis.advice[0].map(
-    ({ result }) => /^Benefit: writes stop for .*? instead of ([\d.]+ m?s)/.exec(result)?.[1],
-  )
-  expect([...new Set(starts)]).toEqual([cellOf(run, 0, 'outage').value])
-})
 
 wholeRunTest('a review names the bug that its changes work around, and the upgrade', () => {
   const { advice } = perform(reviewOf(readReview(read('old-release')))).variants[0].changes

@@ -1,10 +1,11 @@
 // Further runs must not contradict the causes, the ranges and the advice of an answer.
 
 import { expect } from 'vitest'
-import { formatResultDuration } from '../../../src/base/core/text/duration.ts'
 import { inputOf, releaseInput } from '../../../src/base/scenario/inputs/inputs.ts'
-import { analyze, run } from '../../../src/entry/library/index.ts'
+import { decode } from '../../../src/base/scenario/link/link.ts'
+import { run } from '../../../src/entry/library/index.ts'
 import { inputIdOf } from '../../../src/tools/doctor/librdkafka/inputIds.ts'
+import { analyzeWithoutTables, ownCostOf, ownGainOf } from '../../support/advice.ts'
 import { conditionalLaws } from '../../support/conditionalLaws.ts'
 import { runOf } from '../../support/run.ts'
 
@@ -19,6 +20,9 @@ const withChange = (scenario, variant, { set }) =>
 
 const includes = (large, small) => Object.entries(small.set).every(([id, value]) => large.set[id] === value)
 
+const tableOf = ({ table }) => ({ comparison: decode(table).scenario })
+const ownGainIn = (change) => ownGainOf(tableOf(change))
+
 const minimums = { range: 15, cause: 15, 'several changes': 2, 'first change': 3 }
 
 conditionalLaws('the answer agrees with further runs', { cases: 40, minimums }, checkAnswer)
@@ -27,7 +31,7 @@ conditionalLaws('the answer agrees with further runs', { cases: 40, minimums }, 
 conditionalLaws('one wait has one cause', { cases: 10, lab: 'client', minimums: { 'one cause': 1 } }, checkAnswer)
 
 function checkAnswer(scenario, applies) {
-  const answer = analyze(scenario)
+  const answer = analyzeWithoutTables(scenario)
   for (const variant of answer.variants.keys()) checkVariant(scenario, answer, variant, applies)
 }
 
@@ -51,7 +55,7 @@ function checkVariant(scenario, { measure: id, variants }, variant, applies) {
   if (changes.length > 1) applies('several changes')
   for (const large of changes)
     for (const small of changes.filter((each) => each !== large && includes(large, each)))
-      expect(large.result, 'a larger change gains more').not.toBe(small.result)
+      expect(ownGainIn(large), 'a larger change gains more').not.toBe(ownGainIn(small))
 
   const harmsRecords = ['failed', 'lost', 'unwritten'].some((each) => measures[each]?.range?.max > 0)
   if (id === 'margin' || !isWait(main) || harmsRecords || changes.length === 0) return
@@ -66,5 +70,5 @@ function checkVariant(scenario, { measure: id, variants }, variant, applies) {
     (each) => after[each]?.value < measures[each]?.value,
   )
   expect(avoided, 'the first change lengthens the wait only to avoid a disruption').not.toEqual([])
-  expect(changes[0].cost, 'the longer wait is a stated cost').toContain(formatResultDuration(after[id].value))
+  expect(ownCostOf(tableOf(changes[0])), 'the longer wait is a cost').toContain('→')
 }

@@ -107,9 +107,12 @@ test.each([
 
 test('the text and the Markdown card have the owner and the lines', async () => {
   const file = fileURLToPath(new URL('answers/killed-leader.json', import.meta.url))
-  const [text, card] = [await command(['run', file]), await command(['run', file, '--format', 'md'])]
+  const [text, card] = [
+    await command(['run', file]),
+    await command(['run', file, '--format', 'md'], '', { shareOfEvents: 0 }),
+  ]
   expect(text.stdout).toMatch(/1\. Controllers: broker session 9 s → 6 s\n +broker.session.timeout.ms=6000\n/)
   expect(card.stdout).toMatch(
-    /1\. Controllers: .*\n +```properties\n +broker.session.timeout.ms=6000\n +```\n +- Benefit: [\w ]+ [\d.]+ s instead of /,
+    /1\. Controllers: .*\n +```properties\n +broker.session.timeout.ms=6000\n +```\n +- Gain: [\w ]+ [\d.]+ s → /,
   )
 })

@@ -1,6 +1,7 @@
 // What to set is safe to follow: Apply changes nothing that its card leaves out, and an upgrade is offered if it helps.
 
 import { expect, test } from 'vitest'
+import { describeChange } from '../../../src/analysis/advice/changeWords.ts'
 import { remediesFor } from '../../../src/analysis/advice/remedies/causeRemedies.ts'
 import { newSettingRemedies } from '../../../src/analysis/advice/remedies/resultRemedies.ts'
 import { toTriedChange } from '../../../src/analysis/advice/remedies/triedChange.ts'
@@ -13,7 +14,8 @@ import { labOf } from '../../../src/base/scenario/labs.ts'
 import { decode } from '../../../src/base/scenario/link/link.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
-import { analyze, parse } from '../../../src/entry/library/index.ts'
+import { parse } from '../../../src/entry/library/index.ts'
+import { adviceFor, analyzeWithoutTables, valuesOf as newValuesOf, ownGainOf } from '../../support/advice.ts'
 import { randomEditsOf } from '../../support/editedExamples.ts'
 import { galleryIds } from '../../support/examples.ts'
 import { analyzed } from '../../support/results.ts'
@@ -76,7 +78,12 @@ test.each(examples.map((preset) => [preset.id, preset]))(
         const remedies = [...remediesFor(model, alone, {}), ...newSettingRemedies(model, alone, [])]
         for (const values of remedies.flatMap(({ options }) => options.slice(0, 2))) {
           const option = toTriedChange(alone, model, inputs, values)
-          if (option) expectCompleteCard(scenario, variant, { ...option, note: describeSideEffects(alone, option) })
+          if (option)
+            expectCompleteCard(
+              scenario,
+              variant,
+              describeChange(option.scenario, option.settings, [describeSideEffects(alone, option.settings)]),
+            )
         }
       }
   },
@@ -86,16 +93,16 @@ test.each(examples.map((preset) => [preset.id, preset]))(
 const tested = examples.map((preset, index) => [preset.id, { scenario: withEdits(preset).at(-(index % 2)) }])
 
 test.each(sampledInputs(tested))('Apply changes nothing that its card leaves out: %s', (_, { scenario }) => {
-  const { advice } = analyzed(runScenario(scenario)).analysis
+  const { advice } = analyzed(runScenario(scenario))
   for (const [variant, cards] of advice.entries()) for (const card of cards) expectCompleteCard(scenario, variant, card)
 })
 
 const linked = (link: string): Scenario => decode(link).scenario
-const changesFor = (scenario: Scenario) => analyze(scenario).variants[0].changes
+const changesFor = (scenario: Scenario) => analyzeWithoutTables(scenario).variants[0].changes
 
 test('the first card for KAFKA-1555 is the fix of that ticket, and keeps acks=all', () => {
   const scenario = linked('#c1.k1555-fix.1')
-  const [first] = analyzed(runScenario(scenario)).analysis.advice[0]
+  const [first] = analyzed(runScenario(scenario)).advice[0]
   expect(first.apply(scenario, 0).variants[0]).toMatchObject({
     kafka: '0.8.2',
     config: { topic: { acks: 'all', 'min.insync.replicas': 2 } },
@@ -103,19 +110,17 @@ test('the first card for KAFKA-1555 is the fix of that ticket, and keeps acks=al
   expect(first.settings.map(({ id }) => id)).toEqual(['kafka', 'min.insync.replicas'])
 })
 
-test('Kafka 0.8.2 is offered the request timeout of 0.9, and the kernel’s setting', () =>
-  expect(changesFor(linked('#c1.unanswered.1'))).toMatchObject([
-    { set: { kafka: '0.9' }, result: 'Benefit: the record fails after 30 s instead of 927 s' },
-    { set: { tcp_retries2: 8 } },
-  ]))
+test('Kafka 0.8.2 is offered the request timeout of 0.9, and the kernel’s setting', () => {
+  const advice = adviceFor(linked('#c1.unanswered.1'))
+  expect(advice.map(newValuesOf)).toEqual([{ kafka: '0.9' }, { tcp_retries2: 8 }])
+  expect(ownGainOf(advice[0])).toMatch(/fails after 927 s → fails after 30 s/)
+})
 
-test('the upgrade is also offered if the broker is frozen, and Kafka 0.8.2 waits forever', () =>
-  expect(changesFor(updateFault(linked('#c1.unanswered.1'), 0, { kind: 'pause' }))).toMatchObject([
-    {
-      set: { kafka: '0.9' },
-      result: expect.stringContaining('fails after 30 s (without the change, the record waits forever)'),
-    },
-  ]))
+test('the upgrade is also offered if the broker is frozen, and Kafka 0.8.2 waits forever', () => {
+  const advice = adviceFor(updateFault(linked('#c1.unanswered.1'), 0, { kind: 'pause' }))
+  expect(advice.map(newValuesOf)).toEqual([{ kafka: '0.9' }])
+  expect(ownGainOf(advice[0])).toMatch(/never ends → fails after 30 s/)
+})
 
 test('an upgrade is offered together with the setting that it adds', () => {
   const scenario = parse({

@@ -4,17 +4,18 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { reportOf } from '../../../src/analysis/export/report.ts'
 import { inCase } from '../../../src/analysis/results/analysis.ts'
+import { NOTICED_MS } from '../../../src/analysis/results/compare.ts'
 import { isBad } from '../../../src/analysis/results/measures.ts'
 import type { Run } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { faultsOf, withFaultsLater } from '../../../src/analysis/trials/faults.ts'
-import { NOTICED_MS } from '../../../src/analysis/trials/fix.ts'
 import { configRejectionsOf } from '../../../src/base/scenario/configRejections.ts'
 import { addFault } from '../../../src/base/scenario/edit/edit.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { parse } from '../../../src/entry/library/index.ts'
+import { ownCostOf } from '../../support/advice.ts'
 import { expectLawWhereItApplies } from '../../support/applyingLaw.ts'
 import { analyzed } from '../../support/results.ts'
 import { sampledRuns } from '../../support/sample.ts'
@@ -118,7 +119,7 @@ function analysisIn(scenario: Scenario) {
   const run = analyzed(runScenario(scenario))
   expect(reportOf(run).reason).toMatch(/^\S.+[^. ]\.$/)
   expect(JSON.stringify(reportOf(run))).not.toMatch(/undefined|NaN|Infinity|\[object/)
-  return { run, cause: reportOf(run).variants[0].cause, changes: run.analysis.advice[0] }
+  return { run, cause: reportOf(run).variants[0].cause, changes: run.advice[0] }
 }
 
 const valuesOf = ({ readings }: Run) =>
@@ -191,7 +192,8 @@ describe.each(Object.entries(scenarios))('%s', (lab, anyScenario) => {
       const total = (all, id) => all.reduce((sum, each) => sum + (each[id]?.value ?? 0), 0)
       const { changes } = analysisIn(scenario)
       const before = changes.length > 0 ? readingsOf(scenario) : []
-      for (const { apply, measure, verified, costs, label } of changes) {
+      for (const { apply, requirement, verified, comparison, label } of changes) {
+        const [measure] = requirement.split(/\s/)
         const after = readingsOf(apply(scenario, 0))
         const { measures } = labOf(scenario)
         if (!verified) expect(total(after, measure), label).toBeLessThanOrEqual(total(before, measure))
@@ -211,10 +213,7 @@ describe.each(Object.entries(scenarios))('%s', (lab, anyScenario) => {
               !before[n][id]?.fails &&
               is.value > 1.25 * before[n][id]?.value,
           ).length > 7
-        expect(
-          costs.flatMap((cost) => cost.measures),
-          label,
-        ).toEqual(expect.arrayContaining(Object.keys(measures).filter(isWorse)))
+        if (Object.keys(measures).some(isWorse)) expect(ownCostOf({ comparison }), label).toContain('→')
       }
     }))
 })

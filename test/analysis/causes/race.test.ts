@@ -5,7 +5,7 @@ import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { PLAIN_SCREEN } from '../../../src/base/core/text/terminal.ts'
 import { presetOf } from '../../../src/base/scenario/findPreset.ts'
-import { analyze } from '../../../src/entry/library/index.ts'
+import { analyzeWithoutTables } from '../../support/advice.ts'
 
 const adminWith = (selectOvershootMs: number) => ({
   lab: 'requests',
@@ -21,7 +21,7 @@ const adminWith = (selectOvershootMs: number) => ({
 })
 
 test.each([1, 0])('with a select() that is %i ms late, an admin client fails in some runs, without a count', (late) => {
-  const { headline, caveats, chance, variants } = analyze(adminWith(late))
+  const { headline, caveats, chance, variants } = analyzeWithoutTables(adminWith(late))
   // If the drawn run does not fail, a note says that others do.
   expect(late ? headline : caveats[0]).toMatch(late ? /fails after 60 s/ : /^In some runs.*fails after 60 s/)
   expect(chance).toMatch(/30 to 60 s.*select\(\)/)

@@ -8,7 +8,7 @@ import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
 import { parse } from '../../../src/entry/library/index.ts'
-import { analyzedPreset } from '../../support/presetRuns.ts'
+import { gainAndCostOf, ownCostOf, ownGainOf, valuesOf } from '../../support/advice.ts'
 import { analyzed } from '../../support/results.ts'
 import { presetScenario } from '../../support/run.ts'
 
@@ -19,18 +19,18 @@ const SETUP = 'socket.connection.setup.timeout.ms'
 
 // biome-ignore format: a case is one line.
 test.each([
-  ['advice/brokers-replaced', { 'metadata.recovery.rebootstrap.trigger.ms': 30_000 }, /^Benefit: the client waits 30 s instead of 301 s for metadata/],
-  ['advice/full-buffer', { 'buffer.memory': 134_217_728 }, /^Benefit: no records fail \(without the change, .*130 records/],
-  ['advice/two-data-centers', { zones: 3 }, /^Benefit: no records fail \(.*246 records.*\), and writes stop for 33 s instead of 182 s$/],
-  ['advice/frozen-broker-full-buffer', { 'request.timeout.ms': 10_000 }, /writes stop for 10 s instead of 40 s/],
-  ['advice/killed-during-patching', { replicas: 4 }, /^Benefit: writes stop for 9.1 s instead of 71 s/],
-  ['advice/no-broker-runs', { 'max.block.ms': 15_000 }, /(fails|failed future) after 15 s instead of 60 s$/],
-  ['untested/typically-6-ms', { [SETUP]: 3000 }, / 3 s instead of 9.5 s/],
-  ['untested/scale-out-in-backlog', { 'max.poll.records': 50 }, /^Benefit: in such a run, reading stops for (up to )?2 s instead of 20 s$/],
-])('the first entry for %s is %j', (name, set, result) => {
-  const [first] = changesFor(file(name))
-  expect(first.set).toEqual(set)
-  expect(first.result).toMatch(result)
+  ['advice/brokers-replaced', { 'metadata.recovery.rebootstrap.trigger.ms': 30_000 }, /30\d s → 3\d s/],
+  ['advice/full-buffer', { 'buffer.memory': 134_217_728 }, /^Failed sends: 1\d\d → 0/],
+  ['advice/two-data-centers', { zones: 3 }, /^Failed sends: 2\d\d → 0/],
+  ['advice/frozen-broker-full-buffer', { 'request.timeout.ms': 10_000 }, /→/],
+  ['advice/killed-during-patching', { replicas: 4 }, /^Writes stop for 7\d s → \d/],
+  ['advice/no-broker-runs', { 'max.block.ms': 15_000 }, /fails after 60 s → fails after 15 s/],
+  ['untested/typically-6-ms', { [SETUP]: 3000 }, /→/],
+  ['untested/scale-out-in-backlog', { 'max.poll.records': 50 }, /→/],
+])('the first entry for %s is %j', (name, set, gain) => {
+  const [first] = analyzed(runScenario(file(name))).advice[0]
+  expect(valuesOf(first)).toEqual(set)
+  expect(ownGainOf(first)).toMatch(gain)
 })
 
 test('a group that cannot keep up gets more consumers, and the smallest number that is enough', () => {
@@ -44,20 +44,25 @@ test('a group that cannot keep up gets more consumers, and the smallest number t
 test('the entries for a lucky run are about the other runs', () => {
   const changes = changesFor(file('untested/dead-bootstrap-server'))
   expect(changes.map(({ set }) => set)).toEqual([{ 'request.timeout.ms': 10_000 }, { [SETUP]: 3000 }])
-  expect(changes[0].result).toMatch(/^Benefit: in such a run, .* 10 s instead of 30 s/)
 })
 
-test('a consumer has no cost of a producer', () =>
-  expect(changesFor(file('advice/consumer-cost-of-producer'))[0]).toMatchObject({
-    applied: [{ by: 'consumers', lines: ['request.timeout.ms=10000'] }],
-    cost: 'If a request takes longer than the new timeout, the client sends it again.',
-  }))
+test('a consumer has no cost of a producer', () => {
+  const [first] = analyzed(runScenario(file('advice/consumer-cost-of-producer'))).advice[0]
+  expect(first.applied).toMatchObject([{ owner: 'consumers', lines: ['request.timeout.ms=10000'] }])
+  expect(ownCostOf(first)).toMatch(/^If a request takes longer than the new timeout, the client sends it again/)
+})
 
-test('a wait below 1 s is no cost', () => {
-  const costs = reportOf(analyzedPreset(presetScenario('zone-with-consumers'))).variants[0].changes.map(
-    ({ cost }) => cost,
+test.each([0, 2])('a longer delivery timeout costs a later error, with %i consumers', (consumers) => {
+  const scenario = parse({
+    lab: 'failover',
+    until: 'auto',
+    world: { faults: [{ kind: 'black hole', node: 0, at: 6000 }], workload: { consumers, rate: 2, partitions: 1 } },
+    variants: [{ config: { producer: { 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 10_100 } } }],
+  })
+  const longer = analyzed(runScenario(scenario)).advice[0].find(
+    ({ settings }) => settings[0].id === 'delivery.timeout.ms',
   )
-  expect(costs.join(' ')).not.toMatch(/for \d{1,3} ms/)
+  expect(gainAndCostOf(longer)[1]).toMatch(/^First error.*: 10 s → \d\d s/i)
 })
 
 test('acks=all in Kafka 0.8.1 says that records can still be lost', () =>

@@ -65,7 +65,7 @@ test('a socket timeout that is shorter than a response is the first change', () 
       },
     ],
   })
-  expect(JSON.stringify(analyzed(runScenario(scenario)).analysis.advice[0][0])).toContain('socket.timeout.ms')
+  expect(JSON.stringify(analyzed(runScenario(scenario)).advice[0][0])).toContain('socket.timeout.ms')
 })
 
 const acksTwo = latestScenario('follower-without-the-record')

@@ -7,7 +7,8 @@ import { pairCases } from '../../../src/analysis/results/outcomes/beyondChance.t
 import { isMark, judge } from '../../../src/analysis/results/outcomes/judge.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { labOf } from '../../../src/base/scenario/labs.ts'
-import { analyze, parse } from '../../../src/entry/library/index.ts'
+import { parse } from '../../../src/entry/library/index.ts'
+import { analyzeWithoutTables } from '../../support/advice.ts'
 import { madeUpCount, madeUpWait } from '../../support/madeUpRuns.ts'
 import { SEED } from '../../support/propertySeed.ts'
 import { sampledRuns } from '../../support/sample.ts'
@@ -100,7 +101,7 @@ describe('two equal variants with different seeds', () => {
 })
 
 test('a wait that is the same in both variants has no mark, even if it makes a call fail in only one', () => {
-  const { outcomes } = analyze({
+  const { outcomes } = analyzeWithoutTables({
     lab: 'client',
     until: 'auto',
     world: { nodes: 1, faults: [{ kind: 'pause', node: 0, at: 0, until: 48_000 }] },

@@ -55,8 +55,8 @@ test.each(analyzedCases)('the causes and the advice of %s', (name, scenario) => 
   const run = analyzed(runOf(chosen))
   expectOnlyExistingSettings(chosen, resultSentencesOf(run))
   // Advice can include an upgrade, and then sets what the new release has.
-  for (const { apply, applied, note = '', costs } of run.analysis.advice[0]) {
-    const texts = [...applied.flatMap(({ lines }) => lines), note, ...costs.map(({ text }) => text)]
+  for (const { apply, applied, note = '' } of run.advice[0]) {
+    const texts = [...applied.flatMap(({ lines }) => lines), note]
     expectOnlyExistingSettings(apply(chosen, 0), texts)
   }
 })

@@ -2,6 +2,7 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: The files have placeholders.
 
 import { expect, test } from 'vitest'
+import { FULL_BUDGET } from '../../../src/analysis/trials/budget.ts'
 import { checkFiles } from '../../support/checkFiles.ts'
 
 const BROKEN = 'delivery.timeout.ms=1000\n'
@@ -177,9 +178,14 @@ test('a check does not pass on a default that the service replaces', async () =>
   )
 })
 
-test('the short line of a notable finding states the trade-off of its fix', async () => {
-  const { stdout } = await checkFiles({ 'producer.properties': 'delivery.timeout.ms=10005\nrequest.timeout.ms=10000' })
-  expect(stdout).toMatch(/Notable.*Fix: remove delivery.timeout.ms.*Trade-off: .* fails after 120 s/)
+test('the cost of a fix follows the findings in the text, and is part of its result in JSON', async () => {
+  const file = 'delivery.timeout.ms=10005\nrequest.timeout.ms=10000'
+  const { stdout } = await command('doctor -', file, FULL_BUDGET)
+  expect(stdout).toMatch(
+    /Notable.*Fix: remove delivery.timeout.ms.*Read as.*What the fixes cost.*Cost: .*→ fails after 120 s/s,
+  )
+  const report = JSON.parse((await command('doctor - --format json', file, FULL_BUDGET)).stdout)
+  expect(report.sections[0].findings[0].withFix).toMatch(/\. Cost: .*→ fails after 120\ss/)
 })
 
 test('a clean file takes a few lines, and --verbose adds the tables', async () => {

@@ -6,8 +6,9 @@ import { eventsOfKind, timeOf } from '../../../src/base/core/trace/trace.ts'
 import { fromFile, toFile } from '../../../src/base/scenario/file.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
-import { analyze, parse } from '../../../src/entry/library/index.ts'
+import { parse } from '../../../src/entry/library/index.ts'
 import { CONNECTED } from '../../../src/simulation/client/trace/events.ts'
+import { analyzeWithoutTables } from '../../support/advice.ts'
 
 const KEY = 'networkaddress.cache.ttl'
 
@@ -39,7 +40,7 @@ test.each([
 })
 
 test.each([60, -1])('a TTL of %i is the cause and the advice', (dnsCacheTtl) => {
-  const report = JSON.stringify(analyze(scenarioOf('24 s', [{ kafka: '3.9' }], { dnsCacheTtl })))
+  const report = JSON.stringify(analyzeWithoutTables(scenarioOf('24 s', [{ kafka: '3.9' }], { dnsCacheTtl })))
   expect(report).toContain(`the JVM keeps the old one in its cache (${KEY}=${dnsCacheTtl})`)
   expect(report).toMatch(/"JVM".*java\.security.*networkaddress\.cache\.ttl=1"/)
   expect(report).not.toContain('the kernel (network')

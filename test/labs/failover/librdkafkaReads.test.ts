@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { waitsIn } from '../../../src/analysis/results/run.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
-import { statedDrawbacksOf } from '../../../src/analysis/results/stated/move.ts'
+import { listConditionsOf, statedMoveOf } from '../../../src/analysis/results/stated/move.ts'
 import { eventsOfKind, timeOf, wordAt } from '../../../src/base/core/trace/trace.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { parse } from '../../../src/entry/library/index.ts'
@@ -11,6 +11,8 @@ import { STATE } from '../../../src/simulation/group/trace/events.ts'
 import { sampled } from '../../support/sample.ts'
 import { compareWithExact } from './referee.ts'
 import { refereeCases } from './refereeCases.ts'
+
+const statedCostsOf = (changed, [step]) => [statedMoveOf(changed, step).cost.text]
 
 const clients = { consumers: 'librdkafka' }
 
@@ -85,7 +87,7 @@ test.each([
     world: { workload: { consumers: 2 } },
     variants: [{ kafka: '4.4', clients: { consumers }, config: { consumer: { [id]: to } } }],
   })
-  expect(statedDrawbacksOf(changed, [{ input: inputOf(changed, id), id, from, to }])).toEqual([
+  expect(listConditionsOf(changed, [{ input: inputOf(changed, id), id, from, to }])).toEqual([
     expect.stringMatching(cost),
   ])
 })
@@ -100,7 +102,7 @@ test.each([
     variants: [{ kafka: '4.4', clients: { consumers: 'librdkafka' }, config: { consumer: { [id]: to } } }],
   })
   const steps = [{ input: inputOf(changed, id), id, from, to }]
-  expect(statedDrawbacksOf(changed, steps)).toEqual([expect.stringContaining('stay unread')])
+  expect(statedCostsOf(changed, steps)).toEqual([expect.stringContaining('stay unread')])
 })
 
 const withConsumers = Object.entries(refereeCases).filter(([, { world }]) => world.workload.consumers)

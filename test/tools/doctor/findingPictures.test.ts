@@ -77,7 +77,7 @@ function expectPicture(finding: ReportedFinding, section: SectionReport, report:
   const bands = bandsOf(finding, section, report)
   const [file, fixed] = ['Your file', 'With the fix'].map((name) => bands.find((band) => band.name === name))
   const sentence = toPlainText(finding.sentence)
-  const withFix = toPlainText(finding.withFix ?? []).replace(finding.cost ?? '', '')
+  const withFix = toPlainText(finding.withFix ?? []).replace(finding.caveat ?? '', '')
   const message = `${finding.id}: ${sentence} ${withFix}\n${bands.map(({ text }) => text).join('\n')}`
   expect(bands.length > 0, message).toBe(finding.scenario !== undefined)
   if (!finding.fix) expect(fixed, message).toBeUndefined()

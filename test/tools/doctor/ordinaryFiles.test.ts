@@ -86,14 +86,13 @@ test('the replicas beside the settings of a chart’s topic count', async () => 
   })
 })
 
-test('a fix that keeps the fetch timeout lacks the drawback of a shorter one', async () => {
-  const { section, text } = await check('controller.properties', [
+test('a long election timeout is fixed without a shorter fetch timeout', async () => {
+  const { section } = await check('controller.properties', [
     ...serverLines('controller'),
     'controller.quorum.fetch.timeout.ms=8000',
     'controller.quorum.election.timeout.ms=7000',
   ])
   expect(section.findings[0].fix?.changes.map(({ key }) => key)).toEqual(['controller.quorum.election.timeout.ms'])
-  expect(text).not.toContain('pauses for longer than the fetch timeout')
 })
 
 test.each([

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import type { Configuration, FindingSeverity } from '../../../src/tools/doctor/check.ts'
+import { gainAndCostOf } from '../../support/advice.ts'
 import { applyFix, configOf, examine, formatChanges } from '../../support/doctor.ts'
 
 const DELIVERY = 'delivery.timeout.ms'
@@ -74,16 +75,13 @@ test.for(cases)('%s: %s', async ([id, , config, severity, says = '', fix = '']) 
   expect(fixed?.severity ?? 'fine').toBe('fine')
 })
 
-test('a longer delivery timeout states its trade-off once', async () => {
+test('a longer delivery timeout costs a later error', async () => {
   const outcome = await examine('failover', producer('4.4', { [DELIVERY]: 5000, [REQUEST]: 2000 }))
-  expect(toPlainText(outcome?.withFix ?? [])).toMatch(
-    /^The record is delivered after \S+ s\. Trade-off: [^.]* fails after 120 s instead of 5 s\.$/,
-  )
+  expect(toPlainText(outcome.withFix)).toMatch(/^The record is delivered after \S+ s\.$/)
+  expect(gainAndCostOf(outcome)[1]).toMatch(/fails after 5 s → fails after 120 s/)
 })
 
-test('a shorter delivery timeout states that the earlier sends fail', async () => {
+test('a shorter delivery timeout costs failed sends', async () => {
   const outcome = await examine('M4', producer('4.4', {}, { resendAfter: 10_000 }))
-  expect(toPlainText(outcome?.withFix ?? [])).toBe(
-    'The log has 1 copy of the record. Trade-off: the producer fails to send 11 records (TimeoutException) and the slowest record fails after 10 s. If the leader is frozen for the first 60 s, the producer fails to send 6 records (TimeoutException) and the slowest record fails after 10 s.',
-  )
+  expect(gainAndCostOf(outcome)[1]).toMatch(/^Failed sends: 0 → \d/)
 })

@@ -5,6 +5,7 @@ import { expect, test } from 'vitest'
 import { readInput } from '../../../src/analysis/configFiles/read.ts'
 import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
 import { runScenario } from '../../../src/analysis/results/runScenario.ts'
+import { FULL_BUDGET } from '../../../src/analysis/trials/budget.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { fullReport, quickReport } from '../../../src/tools/doctor/buildReport.ts'
 import { command } from '../../support/command.ts'
@@ -115,9 +116,9 @@ test.each([
   expect(/If\s+your\s+only\s+bootstrap\s+server\s+is\s+offline/.test(stdout)).toBe(asks)
 })
 
-test('a record that is lost in any case is no trade-off of min.insync.replicas', async () => {
-  const { stdout } = await command('doctor - --brokers 3 --kafka 2.8', 'default.replication.factor=3')
-  expect(stdout).toMatch(/min\.insync\.replicas=2.*Trade-off: the producer gets an error/)
+test('a record that is lost in any case is no cost of min.insync.replicas', async () => {
+  const { stdout } = await command('doctor - --brokers 3 --kafka 2.8', 'default.replication.factor=3', FULL_BUDGET)
+  expect(stdout).toMatch(/min\.insync\.replicas=2.*Cost: (?!Lost)[^\n]*→/s)
 })
 
 const compose = (image: string, variable: string): string =>
@@ -163,12 +164,12 @@ test.each([
 })
 
 test.each([
-  ['acks=all\nretries=0', 'the slowest record'],
-  ['group.id=a\nsession.timeout.ms=5000', 'Trade-off'],
-])('what failed before the fix of %j is not its trade-off', async (text, words) => {
-  const { stdout } = await command('doctor -', text)
+  ['acks=all\nretries=0', /Cost: Slowest record: fails after [^→]*→ \d/],
+  ['group.id=a\nsession.timeout.ms=5000', /Cost: (Rebalances|Consumers)/],
+])('what failed before the fix of %j is not its cost', async (text, words) => {
+  const { stdout } = await command('doctor -', text, FULL_BUDGET)
   expect(stdout).toContain('verified by a run')
-  expect(stdout).not.toContain(words)
+  expect(stdout).not.toMatch(words)
 })
 
 test.each([

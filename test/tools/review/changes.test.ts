@@ -2,7 +2,6 @@ import { expect, test } from 'vitest'
 import { appliedOf } from '../../../src/analysis/results/applied.ts'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { FULL_BUDGET } from '../../../src/analysis/trials/budget.ts'
-import { formatResultDuration } from '../../../src/base/core/text/duration.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { failureScenarioOf } from '../../../src/tools/review/failureCases.ts'
@@ -47,10 +46,10 @@ test('the changes hold together, also in a failure that only the first of them b
   const [{ failures, changes, system }] = review.variants
   expect(verdictsOf(failures)).toEqual({ 'no-failure': 'holds', 'broker-pauses': 'fails', 'follower-stalls': 'holds' })
   expect(linesOf(changes)).toContain('acks=all')
-  expect(changes.advice.map(({ measure }) => measure)).toEqual(['lost', 'failed'])
-  expect(changes.advice.at(-1).result).toMatch(
-    /^With only the other changes, .* if a follower stalls. This change prevents that$/,
-  )
+  expect(changes.advice.map(({ reason }) => reason)).toEqual([
+    expect.stringMatching(/^This change is needed for the requirement “no .*lost” if a broker freezes$/),
+    expect.stringMatching(/^With only the other changes, .* “no records fail” if a follower stalls$/),
+  ])
   expect(toPlainText(headlineOf(review))).toMatch(/^Records (are|can be) lost if a broker freezes. To fix that, /)
 
   const requirements = ['lost = 0', 'failed = 0']
@@ -138,7 +137,7 @@ wholeRunTest('a backlog that can overrun the poll interval gets smaller batches 
   const [{ changes }] = review.variants
   expect(failureIn(review, 'consumer-crashes').status).toBe('fails')
   expect(linesOf(changes).join()).toContain('max.poll.records=')
-  expect(changes.advice[0].result).toMatch(/^Benefit: if .*, reads stop for at most 90\ss/)
+  expect(changes.advice[0].reason).toMatch(/is needed for the requirement “reads stop for at most 90\ss” if /)
   expect(JSON.stringify(reasonsOf(review.variants[0], []))).toContain('One poll can return a backlog')
   expect(changes.failures.map(({ status }) => status)).toEqual(['holds', 'holds'])
 })
@@ -176,16 +175,13 @@ test('a lost majority on MSK is called an assumption, and a search without a res
   expect(JSON.stringify(reasonsOf(review.variants[0], [])).match(/found no safe settings/g)).toHaveLength(1)
 })
 
-test('a change that only the others make necessary states the worst value of its failure', () => {
+test('a change that only the others make necessary names its requirement and its failure', () => {
   const [{ changes }] = reviewWith({
     failures: ['broker-crashes', 'follower-stalls'],
     config: { acks: 1 },
     requirements: ['lost = 0', 'outage <= 30 s'],
   }).variants
-  const outage = formatResultDuration(changes.failures.at(-1).outcomes.outage.reading.value)
-  expect(changes.advice.at(-1).result).toMatch(/^With only the other changes, writes stop for .* if a follower stalls/)
-  expect(changes.advice.at(-1).result).toContain(`This change shortens that to ${outage}`)
-  expect(JSON.stringify(changes.advice.flatMap(({ costs }) => costs.map(({ text }) => text)))).toContain(
-    `follower stalls, writes stop for ${outage} (today, writes do not stop)`,
+  expect(changes.advice.at(-1).reason).toMatch(
+    /^With only the other changes, .*“writes stop for at most 30\ss” if a follower stalls/,
   )
 })

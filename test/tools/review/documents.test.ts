@@ -9,7 +9,6 @@ import { fromValue } from '../../../src/base/scenario/file.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { toHtmlFile } from '../../../src/drawing/htmlFile/htmlFile.ts'
 import { withAssumedSizes } from '../../../src/tools/review/assumedSizes.ts'
-import { writeDrawback } from '../../../src/tools/review/benefit.ts'
 import { asReview } from '../../../src/tools/review/failures.ts'
 import { reviewMarkdownOf, reviewTextOf } from '../../../src/tools/review/formats/documents.ts'
 import { reviewReportOf } from '../../../src/tools/review/formats/report.ts'
@@ -90,9 +89,7 @@ test('the changes come before the only table, and the limit to settings is said 
   expect(textsOf(body, 'h2').slice(0, 3)).toEqual(['Changes', 'Other risks', 'Results'])
   expect(textsOf(body, 'table')).toHaveLength(1)
   expect(body.textContent.match(/code of your application/g)).toHaveLength(1)
-  const costs = review.variants[0].changes.advice.flatMap((advice) => advice.costs)
-  expect(costs).not.toEqual([])
-  for (const cost of costs) expect(textsOf(body, 'li')).toContain(writeDrawback(cost))
+  expect(textsOf(body, 'li')).toContain(`${review.variants[0].changes.advice[0].reason}.`)
 })
 
 const STATUSES = ['holds', 'fails', 'not tested']

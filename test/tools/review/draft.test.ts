@@ -60,7 +60,7 @@ test('the draft, the order of the work and the number of workers change no final
       const [work, pool] = [new ReviewWork(question), poolOf(workers)]
       work.startWith(question, 0, draft)
       let chunks = 0
-      const focus = () => ({ failureId: order[chunks++ % order.length], needsAllCauses: false })
+      const focus = () => ({ failureId: order[chunks++ % order.length], causes: 'none' })
       await performWith(work.review(question, { onProgress: watchDrafts(), focus }), (trials) =>
         pool.runTrials(trials, undefined, { isLong: true }),
       )
@@ -74,7 +74,7 @@ test('the draft, the order of the work and the number of workers change no final
 test('a draft comes before any failure holds, the selected failure is tested first, and only it gets its cause', () => {
   const question = smallQuestion(FAILURES, SHORT_TIMEOUTS)
   const steps = []
-  const focus = () => ({ failureId: 'broker-crashes', needsAllCauses: false })
+  const focus = () => ({ failureId: 'broker-crashes', causes: 'none' })
   const last = perform(
     new ReviewWork(question).review(question, { onProgress: ({ variants }) => steps.push(variants[0]), focus }),
   )

@@ -3,9 +3,9 @@
 import fc from 'fast-check'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { FULL_BUDGET } from '../../../src/analysis/trials/budget.ts'
-import { analyze } from '../../../src/entry/library/index.ts'
 import { reviewTextOf } from '../../../src/tools/review/formats/documents.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
+import { analyzeWithoutTables } from '../../support/advice.ts'
 import { proposedValuesOf, smallQuestion } from '../../support/reviewedSystem.ts'
 import { SHORT_TIMEOUTS } from '../../support/smallSystem.ts'
 import { wholeRunTest } from '../../support/wholeRuns.ts'
@@ -112,5 +112,7 @@ wholeRunTest.each([
   ],
 ])('the first advice in %s for %j', (lab, fault, variant, values) => {
   const world = { faults: [fault], workload: { partitions: 3, rate: 3 } }
-  expect(analyze({ lab, until: 'auto', world, variants: [variant] }).variants[0].changes[0].set).toMatchObject(values)
+  expect(
+    analyzeWithoutTables({ lab, until: 'auto', world, variants: [variant] }).variants[0].changes[0].set,
+  ).toMatchObject(values)
 })

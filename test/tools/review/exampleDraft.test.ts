@@ -17,7 +17,7 @@ import { expect, test } from 'vitest'
 test('the search finds the draft that the example opens with, and draws the same case', () => {
   const example = exampleOf(partOf('failover', 'review'))
   const question = readReview(example)
-  const review = perform(new ReviewWork(question).review(question, { focus: () => ({ needsAllCauses: false }) }))
+  const review = perform(new ReviewWork(question).review(question, { focus: () => ({ causes: 'none' }) }))
   expect(sharedSystemOf(review).view).toEqual(example.view)
   expect(normalizeSpaces(toPlainText(headlineOf(review)))).toBe(
     'Records fail if a follower stalls. To fix that, set delivery.timeout.ms=60000',

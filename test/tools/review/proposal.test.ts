@@ -87,7 +87,7 @@ test('the values of the search hold as a proposal, in the same runs', () => {
   const [searched, tested] = [ours, own].map(({ variants }) => variants[0].changes)
   expect(tested.system).toEqual(searched.system)
   expect(tested.failures.map(({ status }) => status)).toEqual(['holds', 'holds'])
-  expect(tested.advice[0].result).toBe('Benefit: the system now meets the requirements if a broker crashes')
+  expect(tested.advice[0].reason).toBe('The system now meets the requirements if a broker crashes')
   expect([tested.isOwn, own.runs]).toEqual([true, ours.runs])
 })
 

@@ -1,7 +1,6 @@
 // Laws: both sides of an arrow, a cost and a picture have the same cases.
 
 import fc from 'fast-check'
-import { describeMove } from '../../../src/analysis/causes/effects.ts'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { keyOfCase } from '../../../src/analysis/trials/cases.ts'
 import { groupBy } from '../../../src/base/core/groupBy.ts'
@@ -181,19 +180,4 @@ test('a document has the figures and the arrows of the list, and none that a lim
     expect(Number.parseFloat(listed[0]) > 20, listed[0]).toBe(waits[0] > 20_000)
   })
   fc.assert(law, { numRuns: sampledRuns(500) })
-})
-
-test('a cost about a failure has that failure’s figures, and stands under the change that causes it', () => {
-  const review = perform(
-    reviewOf(smallQuestion(['broker-crashes', 'follower-stalls'], { acks: '1', 'delivery.timeout.ms': 31_000 })),
-  )
-  const [{ failures, changes }] = review.variants
-  const [was, is] = [failures, changes.failures].map((all) => all.at(-1).outcomes.outage.reading)
-  const costs = changes.advice.map((each) =>
-    each.costs.map(({ text }) => text).filter((text) => /stalls.*, writes stop/.test(text)),
-  )
-  expect(costs).toEqual([
-    [`If a follower stalls, ${describeMove(review.system, { id: 'outage', was, is }, 'today')}.`],
-    [],
-  ])
 })

@@ -1,7 +1,8 @@
 // The search for values. Which changes are right is model-labelled.
 
 import { expect, test } from 'vitest'
-import { analyze, fromLink, review } from '../../../src/entry/library/index.ts'
+import { fromLink, review } from '../../../src/entry/library/index.ts'
+import { analyzeWithoutTables } from '../../support/advice.ts'
 import { command } from '../../support/command.ts'
 import * as smallBudget from '../../support/smallBudgetEntries.ts'
 import { SHORT_TIMEOUTS, smallSystem, systemFile } from '../../support/smallSystem.ts'
@@ -64,7 +65,7 @@ wholeRunTest.each([
   const requirements = key === 'group.instance.id' ? [required] : []
   const group = { lab: 'groups', until: 'auto', variants, requirements, world: { nodes: consumers, workload, faults: [ofGroup] } }
   const cluster = { ...group, lab: 'failover', world: { workload: { ...workload, consumers }, faults: [ofCluster] } }
-  const answers = [analyze(group).variants[0], analyze(cluster).variants[0], review(smallSystem([], { ...cluster, requirements: [required] }))]
+  const answers = [analyzeWithoutTables(group).variants[0], analyzeWithoutTables(cluster).variants[0], review(smallSystem([], { ...cluster, requirements: [required] }))]
   expect(answers.map((each) => Object.keys(valuesOf(each)))).toEqual(answers.map(() => expect.arrayContaining([key])))
 })
 

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { candidatesIn } from '../../../src/analysis/advice/requirements/valueSearch.ts'
 import { appliedOf, applyValueChanges } from '../../../src/analysis/results/applied.ts'
-import { statedDrawbacksOf } from '../../../src/analysis/results/stated/move.ts'
+import { statedMoveOf } from '../../../src/analysis/results/stated/move.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { fromLink, parse, review, toLink } from '../../../src/entry/library/index.ts'
 import { withConfigurations } from '../../../src/tools/review/labs/failover/configurations.ts'
@@ -12,6 +12,8 @@ import { command } from '../../support/smallBudgetEntries.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 import { java, msk, python, strimzi, textOf } from '../../support/targetFiles.ts'
 import { wholeRunTest } from '../../support/wholeRuns.ts'
+
+const statedCostsOf = (changed, [step]) => [statedMoveOf(changed, step).cost.text]
 
 const small = (failures, { latency = 1, ...workload } = {}) =>
   smallSystem(failures, { world: { latency, workload: { zones: 3, partitions: 3, rate: 3, ...workload } } })
@@ -71,9 +73,7 @@ test('a broker is fenced after its session less a heartbeat', () => {
   const { scenario, settings } = changesFor(java('producer', { acks: 'all' })).find(
     ({ settings: [{ id, to }] }) => id === 'broker.session.timeout.ms' && to === 6000,
   )
-  expect(statedDrawbacksOf(scenario, settings)).toEqual([
-    expect.stringMatching(/pauses for more than 4\ss can be fenced/),
-  ])
+  expect(statedCostsOf(scenario, settings)).toEqual([expect.stringMatching(/pauses for more than 4\ss can be fenced/)])
 })
 
 // A session of 20 s gives about 23 s, and the shortest one of 10 s about 11 s.
@@ -103,7 +103,7 @@ test.each([
 ])('the cost of a shorter request timeout depends on the retries (%#)', (file, id, cost) => {
   const { system } = read(file)
   const steps = [{ input: inputOf(system, id), id, from: 30_000, to: 15_000 }]
-  expect(statedDrawbacksOf(applyValueChanges(system, 0, steps), steps)).toEqual([cost])
+  expect(statedCostsOf(applyValueChanges(system, 0, steps), steps)).toEqual([cost])
 })
 
 test('without retries, a shorter request timeout fails the call of an admin client', () => {
@@ -114,7 +114,7 @@ test('without retries, a shorter request timeout fails the call of an admin clie
     variants: [{ kafka: '3.9', config: { admin: { retries: 0 } } }],
   })
   const steps = [{ input: inputOf(scenario, id), id, from: 30_000, to: 15_000 }]
-  expect(statedDrawbacksOf(applyValueChanges(scenario, 0, steps), steps)).toEqual([
+  expect(statedCostsOf(applyValueChanges(scenario, 0, steps), steps)).toEqual([
     'If a request takes longer than the new timeout, the call fails.',
   ])
 })

@@ -13,27 +13,27 @@ import { isProblem } from '../../results/measures.ts'
 import { MARGIN, type Remedy } from '../../results/remedy.ts'
 import type { Case } from '../../trials/cases.ts'
 import { passes } from '../../trials/check.ts'
-import type { Baseline } from '../../trials/compare.ts'
 import { faultsOf } from '../../trials/faults.ts'
-import { findFirstFix } from '../../trials/fix.ts'
 import { holds, requireAbsence } from '../../trials/requirement.ts'
-import { isRaised, type TriedChange, toFixGoal } from '../remedies/triedChange.ts'
-import { COMPARED_CASES, type ConfirmedChange, REPEATED_COUNT } from './confirm.ts'
+import { findValue, keepsHealthy } from '../findValue.ts'
+import { isRaised, type TriedChange } from '../remedies/triedChange.ts'
+import { type ConfirmedChange, REPEATED_COUNT } from './confirm.ts'
 import { describeVerification, withMargin } from './margin.ts'
+import { addsNoFailure, judgeOption, type TodaysRuns } from './today.ts'
 
 /** The id of a measure, and a case in which it shows a problem. */
 type FoundProblem = { readonly id: string; readonly where: Case }
 
-const CONFIRMING_CASES = 2 * COMPARED_CASES
+const CONFIRMING_CASES = 24
 
 /** Returns the first option with which a problem is gone in all tested cases, with and without the margin. */
 export function* findAvoidingOption(
-  baseline: Baseline,
+  today: TodaysRuns,
   remedy: Remedy,
   listOptions: () => TriedChange[],
 ): Experiment<ConfirmedChange | undefined> {
-  const { model, scenario } = baseline.cases
-  const problem = findProblemToAvoid(baseline, remedy)
+  const { model, scenario } = today.cases
+  const problem = findProblemToAvoid(today, remedy)
   if (!problem) return undefined
   const { id: problemId, where } = problem
   // This is the requirement that the problem does not occur, such as "no records fail".
@@ -41,11 +41,12 @@ export function* findAvoidingOption(
 
   /** The quick test: returns whether the problem is gone in the one case that showed it, with the margin. */
   function* screens(option: TriedChange): Experiment<boolean> {
-    const [{ measured }] = yield [baseline.cases.trialOf(where, withMargin(option.scenario))]
+    const [{ measured }] = yield [today.cases.trialOf(where, withMargin(option.scenario))]
     const readings = measured?.readings ?? {}
     // A record that is still pending has not failed yet, so the absence of the problem is not enough. The exception is
     // a remedy with `mayFail`, which is meant to fail a write that would otherwise be lost.
-    const endsWell = remedy.mayFail || !Object.values(readings).some(failsOrStaysOpen)
+    const harmfulIds = Object.keys(readings).filter((id) => !labOf(scenario).measures[id]?.isHarmless)
+    const endsWell = remedy.mayFail || !harmfulIds.some((id) => failsOrStaysOpen(readings[id]))
     return endsWell && holds(absence, readings[problemId])
   }
 
@@ -56,7 +57,7 @@ export function* findAvoidingOption(
       if (!passesWithMargin) return false
     }
     // `full` stands for all cases of the `verify` command, which take too long if each run is large.
-    return yield* passes(model, option.scenario, [absence], baseline.isLarge ? CONFIRMING_CASES : 'full')
+    return yield* passes(model, option.scenario, [absence], today.isLarge ? CONFIRMING_CASES : 'full')
   }
 
   const options = listOptions()
@@ -65,16 +66,15 @@ export function* findAvoidingOption(
     const doesLargestHelp = yield* screens(options[options.length - 1])
     if (!doesLargestHelp) return undefined
   }
-  // `findFirstFix` applies both tests, and also rejects an option that does harm. Its `moves` are the measures that
-  // change.
-  const fix = yield* findFirstFix(baseline, options, { ...toFixGoal(remedy), screens, confirms })
-  const move = fix?.moves.find(({ id }) => id === problemId)
-  if (!fix || !move) return undefined
-  return { ...fix, remedy, move, verified: describeVerification(scenario) }
+  const tests = [screens, addsNoFailure(today, remedy.mayFail), keepsHealthy(model, scenario), confirms]
+  const option = yield* findValue(options, tests)
+  if (!option) return undefined
+  const lines = yield* judgeOption(today, option)
+  return { ...option, remedy, lines, measure: problemId, verified: describeVerification(scenario) }
 }
 
 /** Returns the first of the problems that a remedy is for, among those that the unchanged variant has in any case. */
-function findProblemToAvoid({ cases, runs }: Baseline, remedy: Remedy): FoundProblem | undefined {
+function findProblemToAvoid({ cases, runs }: TodaysRuns, remedy: Remedy): FoundProblem | undefined {
   const { measures } = labOf(cases.scenario)
   const ids = (remedy.avoids ?? []).filter((id) => id in measures)
   for (const id of ids) {

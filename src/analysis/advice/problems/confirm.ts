@@ -4,45 +4,47 @@
 
 import type { Experiment } from '../../../base/runs/trial.ts'
 import { releaseInput, variableInputsOf } from '../../../base/scenario/inputs/inputs.ts'
+import type { JudgedLine } from '../../answer/lines.ts'
 import { ownerOf, type ValueChange } from '../../results/applied.ts'
 import type { Remedy } from '../../results/remedy.ts'
-import type { Baseline, Move } from '../../trials/compare.ts'
-import type { ConfirmedFix } from '../../trials/fix.ts'
 import { isRaised, type TriedChange, toTriedChange } from '../remedies/triedChange.ts'
+import type { TodaysRuns } from './today.ts'
 
-/** An option that runs confirm, with the measures that it moves and its costs. */
-export type ConfirmedChange = ConfirmedFix<TriedChange> & {
+/** An option that runs confirm. */
+export type ConfirmedChange = TriedChange & {
   readonly remedy: Remedy
-  /** The reading without and with the change, for the measure that the change was tried for. */
-  readonly move: Move
+  /** All measures in the user's own situation, without and with the change. */
+  readonly lines: readonly JudgedLine[]
+  /** The id of the measure that the change was tried for. */
+  readonly measure: string
+  /** That wait still ends in an error. */
+  readonly onlyFailsSooner?: true
   /** If it avoids the problem in all tested cases: a sentence about that test. */
   readonly verified?: string
 }
 
 /** Finds the first option of a remedy that helps in a certain way. Listing the options takes time, so it is done on demand. */
 export type RemedySearch = (
-  baseline: Baseline,
+  today: TodaysRuns,
   remedy: Remedy,
   listOptions: () => TriedChange[],
 ) => Experiment<ConfirmedChange | undefined>
 
-/** A change is compared with the unchanged variant for this many seeds and fault times. */
-export const COMPARED_CASES = 12
 /** A fault can leave a few of a problem that a remedy is meant to avoid. From this many on, removing the rest is a gain. */
 export const REPEATED_COUNT = 5
 const MAX_ENTRIES = 3
 
 /**
  * Returns `earlierChanges`, followed by the changes that the searches find. Each search goes through all remedies in
- * turn. `baseline` has the runs of the unchanged variant, which each option is compared with.
+ * turn.
  */
 export function* confirmRemedies(
-  baseline: Baseline,
+  today: TodaysRuns,
   remedies: readonly Remedy[],
   searches: readonly RemedySearch[],
   earlierChanges: readonly ConfirmedChange[],
 ): Experiment<ConfirmedChange[]> {
-  const { scenario, model } = baseline.cases
+  const { scenario, model } = today.cases
   const inputs = variableInputsOf(scenario)
   const changes = [...earlierChanges]
 
@@ -68,7 +70,7 @@ export function* confirmRemedies(
       // A last resort is only tried if nothing else has helped.
       const hasEnough = remedy.isLastResort ? changes.length > 0 : changes.length >= MAX_ENTRIES
       if (hasEnough) continue
-      const change = yield* search(baseline, remedy, () => listNewOptions(remedy))
+      const change = yield* search(today, remedy, () => listNewOptions(remedy))
       if (change) changes.push(change)
     }
   }

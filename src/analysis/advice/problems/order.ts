@@ -12,15 +12,13 @@ export type RatedChange = {
   readonly settings: readonly Pick<ValueChange, 'id' | 'to'>[]
   /** The gain in the headline's measure. */
   readonly gain: number
-  /** The gains that its entry states, by the id of the measure. */
-  readonly statedGains: { readonly [id: string]: number }
-  /** The words for those gains. Rounding can make different gains read the same. */
-  readonly result: string
+  /** That gain, and the one in the measure that it was tried for, by their ids. */
+  readonly gains: { readonly [id: string]: number }
   /** How many of the failed or lost records it saves. */
   readonly saves: 'all' | 'some' | 'none'
   /** The headline's wait is longer with it. */
   readonly lengthens: boolean
-  /** The shown run has fewer removals, elections or rebalances with it. */
+  /** There are fewer removals, elections or rebalances with it. */
   readonly avoidsDisruption: boolean
   /** It changes the whole host, or gives up a guarantee. */
   readonly isDrastic: boolean
@@ -65,13 +63,12 @@ function isMadeRedundant(change: RatedChange, smaller: RatedChange): boolean {
   const includesSmaller = smaller.settings.every(({ id, to }) =>
     change.settings.some((setting) => setting.id === id && setting.to === to),
   )
-  return includesSmaller && !statesMoreGain(change, smaller)
+  return includesSmaller && !gainsMore(change, smaller)
 }
 
-function statesMoreGain(change: RatedChange, other: RatedChange): boolean {
-  if (change.result === other.result) return false
+function gainsMore(change: RatedChange, other: RatedChange): boolean {
   if (change.saves === 'all' && other.saves !== 'all') return true
-  return Object.entries(change.statedGains).some(([id, gain]) => gain > (other.statedGains[id] ?? 0) + SIMILAR_GAIN)
+  return Object.entries(change.gains).some(([id, gain]) => gain > (other.gains[id] ?? 0) + SIMILAR_GAIN)
 }
 
 /**

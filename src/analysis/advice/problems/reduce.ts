@@ -1,104 +1,110 @@
 // Finds the first value of a remedy that makes a long wait or a large count clearly smaller, although it does not remove it.
 //
-// For example, writes stop for 30 s while a broker is frozen, and a request timeout of 10 s shortens that. A value is
-// compared with the unchanged variant for several seeds and fault times.
+// For example, writes stop for 30 s while a broker is frozen, and a request timeout of 10 s shortens that. A value passes if
+// the table would mark that wait as better, also with a fault that lasts a little longer.
 
 import type { Experiment } from '../../../base/runs/trial.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import { compareReadings, rankEnding, thresholds } from '../../results/compare.ts'
+import { type JudgedLine, pickMarkedRun } from '../../answer/lines.ts'
 import { isBad } from '../../results/measures.ts'
+import type { MeasuredRun } from '../../results/outcomes/distribution.ts'
+import { findLargeChange } from '../../results/outcomes/judge.ts'
 import type { Remedy } from '../../results/remedy.ts'
-import { Baseline, type Move } from '../../trials/compare.ts'
-import { findFirstFix } from '../../trials/fix.ts'
-import { type TriedChange, toFixGoal } from '../remedies/triedChange.ts'
-import { COMPARED_CASES, type ConfirmedChange, REPEATED_COUNT } from './confirm.ts'
+import { findValue, keepsHealthy } from '../findValue.ts'
+import type { TriedChange } from '../remedies/triedChange.ts'
+import { type ConfirmedChange, REPEATED_COUNT } from './confirm.ts'
 import { withMargin } from './margin.ts'
+import { addsNoFailure, judgeOption, runToday, type TodaysRuns } from './today.ts'
 
 /** A wait needs no advice if it is shorter than this, or if another wait is more than `MINOR_WAIT_FACTOR` times as long. */
 const LONG_WAIT_MS = 1500
 const MINOR_WAIT_FACTOR = 4
 /** A smaller count needs no advice, unless the remedy is meant to avoid it completely. */
 const LARGE_COUNT = 100
-/** A change helps most cases if it divides the median by more than this. */
-const MEDIAN_FACTOR = 3
 
 /** Returns the first option that clearly reduces a measure that the remedy is for. A wait that only fails sooner does not count. */
 export function* findReducingOption(
-  baseline: Baseline,
+  today: TodaysRuns,
   remedy: Remedy,
   listOptions: () => TriedChange[],
 ): Experiment<ConfirmedChange | undefined> {
-  const { measures } = labOf(baseline.cases.scenario)
+  const { model, scenario } = today.cases
+  const { measures } = labOf(scenario)
   const waitIds = Object.keys(measures).filter((id) => measures[id].unit === 'ms')
-  const longestWaitMs = Math.max(...waitIds.map((id) => findLargestValue(baseline, id)))
+  const longestWaitMs = Math.max(...waitIds.map((id) => findLargestValue(today, id)))
   const longWaitMs = Math.max(LONG_WAIT_MS, longestWaitMs / MINOR_WAIT_FACTOR)
 
   function isWorthReducing(id: string): boolean {
-    const largest = findLargestValue(baseline, id)
+    const largest = findLargestValue(today, id)
     if (waitIds.includes(id)) return largest >= longWaitMs
     return largest >= (remedy.avoids?.includes(id) ? REPEATED_COUNT : LARGE_COUNT)
   }
   const targetIds = (remedy.reduces ?? []).filter(isWorthReducing)
   if (targetIds.length === 0) return undefined
 
-  // `findFirstFix` takes the first option that passes `screens`, does no harm, and then passes `confirms`.
-  const fix = yield* findFirstFix(baseline, listOptions(), {
-    ...toFixGoal(remedy),
-    *screens(option) {
-      const moves = yield* baseline.compare(option.scenario)
-      return findImprovement(moves, targetIds) !== undefined
-    },
-    *confirms(option, moves) {
-      const addsLongWait = moves.some(
-        ({ id, isWorse, is }) => isWorse && waitIds.includes(id) && is.value >= longWaitMs,
-      )
-      if (addsLongWait) return false
-      return yield* helpsWithMargin(baseline, option, targetIds, findImprovement(moves, targetIds))
-    },
-  })
-  const move = findImprovement(fix?.moves, targetIds)
-  if (!fix || !move) return undefined
-  return { ...fix, remedy, move }
+  function addsLongWait(line: JudgedLine): boolean {
+    const [, changed] = line.cells
+    if (changed?.mark !== 'worse' || !waitIds.includes(line.id)) return false
+    return pickMarkedRun(line, 1, changed).value >= longWaitMs
+  }
+  function* helps(option: TriedChange): Experiment<boolean> {
+    const lines = yield* judgeOption(today, option, targetIds)
+    return findImprovement(lines, targetIds) !== undefined && !lines.some(addsLongWait)
+  }
+  const option = yield* findValue(listOptions(), [
+    (each) => helpsInSomeRun(today, each, targetIds),
+    helps,
+    addsNoFailure(today, remedy.mayFail),
+    keepsHealthy(model, scenario),
+    (each) => helpsWithMargin(today, each, targetIds),
+  ])
+  if (!option) return undefined
+  const lines = yield* judgeOption(today, option, targetIds)
+  const improved = findImprovement(lines, targetIds)
+  return improved && { ...option, remedy, lines, measure: improved.id }
 }
+
+/** The quick test. Most options change nothing, which the run in the middle and the worst one show. */
+function* helpsInSomeRun(today: TodaysRuns, option: TriedChange, targetIds: readonly string[]): Experiment<boolean> {
+  const { measures } = labOf(option.scenario)
+  for (const id of targetIds) {
+    const sorted = today.runs.toSorted((a, b) => (a.readings[id]?.value ?? 0) - (b.readings[id]?.value ?? 0))
+    const runs = [sorted[sorted.length - 1], sorted[sorted.length >> 1]]
+    const results = yield runs.map(({ where }) => today.cases.trialOf(where, option.scenario))
+    const directions = runs.map(({ readings }, index) =>
+      findLargeChange(measures[id], readings[id], results[index].measured?.readings[id]),
+    )
+    if (directions.includes('better')) return true
+  }
+  return false
+}
+
+/** Returns the first line of a target that is marked as better, also in its usual run. */
+const findImprovement = (lines: readonly JudgedLine[], targetIds: readonly string[]): JudgedLine | undefined =>
+  lines.find((line) => targetIds.includes(line.id) && line.cells[1]?.mark === 'better' && helpsUsualRun(line))
 
 /**
- * Returns whether the worst case succeeds with a change, and is clearly better than without it. A wait that succeeds
- * has an ending of rank 0, and one that fails or does not end has a higher rank.
+ * The usual run is the middle one of those with the problem, since an offline broker among three, for example, holds up only
+ * a third of a client's starts.
  */
-export function helpsWorstCase({ measure, before, after }: Move): boolean {
-  const worstBefore = before[before.length - 1]
-  const worstAfter = after[after.length - 1]
-  const succeeds = rankEnding(worstAfter) === 0
-  return succeeds && compareReadings(measure, worstBefore, worstAfter, thresholds.sameCase) === 'better'
+function helpsUsualRun(line: JudgedLine): boolean {
+  const runs = line.cells[0]?.distribution.runs ?? []
+  const firstWithProblem = Math.max(
+    0,
+    runs.findIndex(({ reading }) => isBad(reading)),
+  )
+  return helpsRunAt(line, Math.floor((firstWithProblem + runs.length) / 2))
 }
 
-/** Returns whether the median falls to a third, while the worst case gets no worse. */
-function helpsMostCases({ measure, before, after }: Move): boolean {
-  const last = before.length - 1
-  if (compareReadings(measure, before[last], after[last], thresholds.sameCase) === 'worse') return false
-  const middle = Math.floor(before.length / 2)
-  const succeeds = rankEnding(after[middle]) === 0
-  return succeeds && MEDIAN_FACTOR * after[middle].value < before[middle].value
-}
-
-/**
- * Returns whether the usual case gets better. That is the middle one of those with the problem, since an offline broker
- * among three, for example, holds up only a third of a client's starts.
- */
-function helpsUsualCase({ measure, before, after }: Move): boolean {
-  const firstWithProblem = Math.max(0, before.findIndex(isBad))
-  const position = Math.floor((firstWithProblem + before.length) / 2)
-  return compareReadings(measure, before[position], after[position], thresholds.sameCase) === 'better'
-}
-
-/** Returns the first move that clearly improves one of the target measures, in the usual case too. */
-function findImprovement(moves: readonly Move[] | undefined, targetIds: readonly string[]): Move | undefined {
-  const improvements = moves?.filter((move) => targetIds.includes(move.id) && !move.isWorse)
-  return improvements?.find((move) => (helpsWorstCase(move) && helpsUsualCase(move)) || helpsMostCases(move))
+/** Returns whether the run at a position among the sorted ones succeeds with the change, and is clearly better. */
+export function helpsRunAt({ measure, cells }: JudgedLine, position: number): boolean {
+  const [was, is] = cells.map((cell): MeasuredRun | undefined => cell?.distribution.runs.at(position))
+  const succeeds = is?.ending === 'none' || is?.ending === 'ends'
+  return succeeds && findLargeChange(measure, was?.reading, is?.reading) === 'better'
 }
 
 /** Returns the largest value of a measure in any case. A reading that covers only the start of another wait does not count. */
-function findLargestValue({ runs }: Baseline, id: string): number {
+function findLargestValue({ runs }: TodaysRuns, id: string): number {
   let largest = 0
   for (const { readings } of runs) {
     const reading = readings[id]
@@ -108,26 +114,12 @@ function findLargestValue({ runs }: Baseline, id: string): number {
 }
 
 /** Returns whether an option still helps if the faults, batches and responses take a little longer. */
-function* helpsWithMargin(
-  baseline: Baseline,
-  option: TriedChange,
-  targetIds: readonly string[],
-  improvement: Move | undefined,
-): Experiment<boolean> {
-  const { model, scenario } = baseline.cases
-  // The harder scenario is run in fewer cases. They always include the first case, and `example` adds the case that
-  // showed the improvement, if that is another one.
-  const example = improvement?.where === baseline.runs[0].where ? undefined : improvement?.where
-  const caseCount = baseline.isLarge ? 1 : COMPARED_CASES / 2
-  const harder = yield* Baseline.of(model, withMargin(scenario), caseCount, example)
-
-  // The margin shifts the timing, so the problem can be absent from these runs. They then say nothing against the
-  // option.
-  const stillOccurs = targetIds.some((id) => {
-    const halfOfLargest = findLargestValue(baseline, id) / 2
-    return harder.runs.some(({ readings }) => (readings[id]?.value ?? 0) >= halfOfLargest)
-  })
+function* helpsWithMargin(today: TodaysRuns, option: TriedChange, targetIds: readonly string[]): Experiment<boolean> {
+  const { model, scenario } = today.cases
+  const harder = yield* runToday(model, withMargin(scenario), today.tried.at(1))
+  // The margin shifts the timing, so the problem can be absent from these runs. They then say nothing against the option.
+  const stillOccurs = targetIds.some((id) => findLargestValue(harder, id) >= findLargestValue(today, id) / 2)
   if (!stillOccurs) return true
-  const moves = yield* harder.compare(withMargin(option.scenario))
-  return findImprovement(moves, targetIds) !== undefined
+  const lines = yield* judgeOption(harder, { ...option, scenario: withMargin(option.scenario) }, targetIds)
+  return findImprovement(lines, targetIds) !== undefined
 }

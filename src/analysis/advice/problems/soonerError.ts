@@ -7,54 +7,53 @@ import type { Reading } from '../../../base/core/measure.ts'
 import type { Experiment } from '../../../base/runs/trial.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
 import type { Remedy } from '../../results/remedy.ts'
-import type { Baseline, Move } from '../../trials/compare.ts'
-import { type ConfirmedFix, type FixGoal, findFirstFix } from '../../trials/fix.ts'
+import { findValue, keepsHealthy } from '../findValue.ts'
 import type { TriedChange } from '../remedies/triedChange.ts'
-
-/** A change with its costs. `move` has the wait without the change (`was`) and with it (`is`). */
-type SoonerError = ConfirmedFix<TriedChange> & { readonly move: Move }
+import type { ConfirmedChange } from './confirm.ts'
+import { addsNoFailure, judgeOption, type TodaysRuns } from './today.ts'
 
 /** The error must come at least this many times sooner. */
 const MIN_SPEEDUP = 2
 
 /**
- * Returns the first option of a remedy with which a hopeless wait fails much sooner. `baseline` has the runs without a
- * change, and the first of them is the one on the screen. `mainMeasure` is the id of the headline's measure.
+ * Returns the first option of a remedy with which a hopeless wait fails much sooner. The first of today's runs is the one on
+ * the screen. `mainMeasure` is the id of the headline's measure.
  */
 export function* findSoonerError(
-  baseline: Baseline,
+  today: TodaysRuns,
   remedy: Remedy,
   listOptions: () => TriedChange[],
   mainMeasure: string,
-): Experiment<SoonerError | undefined> {
-  const [shownRun] = baseline.runs
+): Experiment<ConfirmedChange | undefined> {
+  const [shownRun] = today.runs
   if (!shownRun) return undefined
-  const waitIds = listRelevantWaits(baseline, remedy, mainMeasure)
+  const waitIds = listRelevantWaits(today, remedy, mainMeasure)
   // `atLeast` marks a wait that was still going on at the end of the run. If the run was cut short for its number of
   // events, that does not show that the wait never ends.
   const endlessId = shownRun.isCutShort ? undefined : waitIds.find((id) => shownRun.readings[id]?.atLeast)
   const failingId = waitIds.find((id) => shownRun.readings[id]?.fails)
-  const waitId = endlessId ?? failingId
-  if (waitId === undefined) return undefined
+  const measure = endlessId ?? failingId ?? ''
+  if (measure === '') return undefined
 
-  const goal: FixGoal<TriedChange> = {
-    *screens(option): Experiment<boolean> {
-      // This runs one trial with the option, in the seed and fault time (`where`) of the shown run.
-      const [{ measured }] = yield [baseline.cases.trialOf(shownRun.where, option.scenario)]
-      return failsSooner(shownRun.readings[waitId], measured?.readings[waitId])
-    },
+  const { readings, where } = shownRun
+  function* endsSooner(option: TriedChange): Experiment<boolean> {
+    const [{ measured }] = yield [today.cases.trialOf(where, option.scenario)]
+    return failsSooner(readings[measure], measured?.readings[measure])
   }
-  // `findFirstFix` usually rejects an option that causes a new failure. But here a record that would wait forever is
-  // meant to fail, and `mayFail` allows that.
-  const fix = yield* findFirstFix(baseline, listOptions(), endlessId ? { ...goal, mayFail: true } : goal)
-  if (!fix) return undefined
-  const move = fix.moves.find(({ id, was, is }) => id === waitId && failsSooner(was, is))
-  return move && { ...fix, move }
+  // A record that would wait forever is meant to fail.
+  const mayFail = endlessId !== undefined
+  const { model, scenario } = today.cases
+  const option = yield* findValue(listOptions(), [
+    endsSooner,
+    addsNoFailure(today, mayFail),
+    keepsHealthy(model, scenario),
+  ])
+  return option && { ...option, remedy, measure, lines: yield* judgeOption(today, option), onlyFailsSooner: true }
 }
 
 /** Returns the ids of the waits that a remedy ends sooner. If the headline's measure is a wait, the other waits do not count. */
-function listRelevantWaits(baseline: Baseline, { endsSooner = [] }: Remedy, mainMeasure: string): string[] {
-  const { measures } = labOf(baseline.cases.scenario)
+function listRelevantWaits(today: TodaysRuns, { endsSooner = [] }: Remedy, mainMeasure: string): string[] {
+  const { measures } = labOf(today.cases.scenario)
   const isWait = (id: string): boolean => measures[id]?.unit === 'ms'
   if (isWait(mainMeasure)) return endsSooner.filter((id) => id === mainMeasure)
   return endsSooner.filter(isWait)

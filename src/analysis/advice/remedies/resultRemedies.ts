@@ -17,12 +17,12 @@ import type { LabModel } from '../../results/labModel.ts'
 import { isProblem } from '../../results/measures.ts'
 import type { Remedy } from '../../results/remedy.ts'
 import type { Run } from '../../results/run.ts'
-import type { Baseline } from '../../trials/compare.ts'
+import type { TodaysRuns } from '../problems/today.ts'
 import { createPresentValueReader } from './causeRemedies.ts'
 
 /** Remedies with timeouts that expire before the shortest deadline at which a wait or a record fails. */
 export function deadlineRemedies(
-  { cases: { model, scenario }, runs }: Baseline,
+  { cases: { model, scenario }, runs }: TodaysRuns,
   { explanations }: VariantAnswer,
 ): Remedy[] {
   const failedWaits = runs.flatMap(({ readings }) => Object.values(readings).filter((reading) => reading?.fails))
@@ -78,8 +78,7 @@ export function newSettingRemedies(model: LabModel, scenario: Scenario, problems
       endsSooner: Object.keys(labOf(scenario).measures),
       isDesign: true,
     })
-    // `exposes` takes the first value of an option, which is now the release.
-    for (const { exposes: _, ...remedy } of model.remedies(upgraded, createPresentValueReader(upgraded))) {
+    for (const remedy of model.remedies(upgraded, createPresentValueReader(upgraded))) {
       const options = remedy.options.filter((values) => addedIds.includes(Object.keys(values)[0]))
       if (options.length === 0) continue
       remedies.push({ ...remedy, options: options.map((values) => ({ kafka, ...values })), isDesign: true })

@@ -9,16 +9,14 @@ import { type Input, parseInput } from '../../../base/scenario/inputs/input.ts'
 import { releaseInput, variableInputsOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { keyInForce } from '../../causes/changes.ts'
-import type { Advice } from '../../results/analysis.ts'
 import { applyValueChanges, isChangeRuledOut, type ValueChange } from '../../results/applied.ts'
 import type { LabModel } from '../../results/labModel.ts'
 import { rejectedClientOf } from '../../results/notes/rejectedClient.ts'
 import type { Remedy, RemedyValues } from '../../results/remedy.ts'
-import type { FixGoal } from '../../trials/fix.ts'
 import { canBeWritten, valuesForTarget } from './targets.ts'
 
-/** A change that can be run: the changed scenario, each setting with its old and new value, and how to apply it elsewhere. */
-export type TriedChange = { readonly scenario: Scenario } & Pick<Advice, 'settings' | 'apply'>
+/** A change that can be run: the changed scenario, and each setting with its old and new value. */
+export type TriedChange = { readonly scenario: Scenario; readonly settings: readonly ValueChange[] }
 
 /** Returns the change that sets these values, or undefined if it does not fit the scenario. `inputs` are those that can vary. */
 export function toTriedChange(
@@ -34,10 +32,9 @@ export function toTriedChange(
   )
   if (changesKeptSetting) return undefined
 
-  const apply = (before: Scenario, variant: number): Scenario => applyValueChanges(before, variant, settings)
-  const changed = apply(scenario, 0)
+  const changed = applyValueChanges(scenario, 0, settings)
   if (!canBeWritten(changed, settings) || !isAccepted(model, scenario, changed)) return undefined
-  return { scenario: changed, settings, apply }
+  return { scenario: changed, settings }
 }
 
 /** Returns the settings whose value changes. The list is empty if the values cannot be set. */
@@ -81,12 +78,6 @@ function countWarnings(model: LabModel, scenario: Scenario): number {
 }
 
 export const isRaised = ({ from, to }: ValueChange): boolean => Number(to) > Number(from)
-
-/** Returns what the search for a fix must know about a remedy: whether it may fail writes, and which fault it makes worse. */
-export function toFixGoal({ mayFail, exposes }: Remedy): FixGoal<TriedChange> {
-  const goal: FixGoal<TriedChange> = { exposedBy: ({ settings }) => exposes?.(Number(settings[0].to)) }
-  return mayFail ? { mayFail, ...goal } : goal
-}
 
 /** Returns what the user of a change must know besides its costs, if there is anything. */
 export function writeRemedyNote({ givesUp, noteFor }: Remedy, changed: Scenario): string | undefined {

@@ -15,12 +15,12 @@ import { type Experiment, together } from '../../../base/runs/trial.ts'
 import { configRejectionsOf } from '../../../base/scenario/configRejections.ts'
 import { variableInputsOf } from '../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
-import { pauseHarms } from '../../causes/pauseHarm.ts'
 import { applyValueChanges, ownerOf, type ValueChange } from '../../results/applied.ts'
 import type { LabModel } from '../../results/labModel.ts'
 import { rejectedClientOf } from '../../results/notes/rejectedClient.ts'
 import { MARGIN, type Remedy } from '../../results/remedy.ts'
 import { faultsOf } from '../../trials/faults.ts'
+import { findValue, outlastsPause } from '../findValue.ts'
 import { allRemediesOf, createPresentValueReader } from '../remedies/causeRemedies.ts'
 import { canBeWritten } from '../remedies/targets.ts'
 import { isRaised, type TriedChange, toTriedChange } from '../remedies/triedChange.ts'
@@ -208,11 +208,9 @@ export class ValueSearch {
     const { model } = this.probes
     const [{ remedy }, step] = [candidate, stepOf(candidate)]
     if (isRaised(step) || !isTimeoutKey(model.timers?.(system, 0) ?? [], step.id)) return candidate
-    const pause = { length: PAUSE_MS, usual: remedy.exposes?.(PAUSE_MS) }
-    const changes = [...candidate.changes]
-    while (changes.length > 0 && (yield* pauseHarms(model, system, changes[changes.length - 1].scenario, pause)))
-      changes.pop()
-    return { remedy, changes }
+    const { changes } = candidate
+    const shortest = yield* findValue(changes.toReversed(), [outlastsPause(model, system, PAUSE_MS, step.input.id)])
+    return { remedy, changes: shortest ? changes.slice(0, changes.indexOf(shortest) + 1) : [] }
   }
 
   /** Steps 2 and 3. The needs of `met` hold today, so to miss one of them is worse than to miss any other. */
@@ -288,14 +286,10 @@ export class ValueSearch {
     for (const [n, { candidate, change, need }] of [...needed.entries()].reverse()) {
       const { changes } = candidate
       const ownFirst = targets.toSorted((a, b) => Number(b.need === need) - Number(a.need === need))
-      let [missing, meeting] = [-1, changes.indexOf(change)]
-      while (meeting - missing > 1) {
-        const middle = (missing + meeting) >> 1
-        const tried = chosen.with(n, withoutMargin({ candidate, change: changes[middle] }))
-        if (yield* this.firstMissed([...fixed, ...tried], ownFirst)) missing = middle
-        else meeting = middle
-      }
-      chosen[n] = { candidate, need, change: changes[meeting] }
+      const meetsTargets = (option: TriedChange): Experiment<boolean> =>
+        this.meets([...fixed, ...chosen.with(n, withoutMargin({ candidate, change: option }))], ownFirst)
+      const smaller = yield* findValue(changes.slice(0, changes.indexOf(change)), [meetsTargets])
+      chosen[n] = { candidate, need, change: smaller ?? change }
     }
     return chosen
   }
@@ -319,6 +313,10 @@ export class ValueSearch {
     const relaxed = yield* this.relaxed([...capped, ...needed], targets)
     const others = relaxed.slice(capped.length)
     return [...(yield* this.needed(relaxed.slice(0, capped.length), targets, others)), ...others]
+  }
+
+  private *meets(chosen: readonly Chosen[], targets: readonly Target[]): Experiment<boolean> {
+    return (yield* this.firstMissed(chosen, targets)) === undefined
   }
 
   /** The failures are tried 2 at a time, and the one that missed last comes first, which usually saves the others. */

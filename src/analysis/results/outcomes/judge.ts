@@ -1,4 +1,4 @@
-// The one judge of whether a change makes something better or worse. The table, the headline, the causes and Sweep ask it.
+// The one judge of whether a change makes something better or worse. The table, the headline, the causes, the advice, the review and Sweep ask it.
 //
 // A difference must be beyond chance (beyondChance.ts), and large enough to matter. For example, writes stop for 9.2 s
 // instead of 9.4 s in each of 50 runs. That is no chance, but nobody would choose a design for it.
@@ -86,6 +86,12 @@ export function judge(
   if (isClearLeadInWideChanges({ measure, cases, findChange }, id, lead)) return { direction: lead, isOfSomeRuns: true }
   const differsInMiddle = findLargeChange(measure, findMiddle(before), findMiddle(after)) === lead
   return farWorse.length > 0 && !differsInMiddle ? 'chance' : 'too small'
+}
+
+/** Returns how a measure changes in a single case, if that is large enough to matter. Nothing tests it for chance. */
+export function judgeOneCase(scenario: Scenario, id: string, pair: CasePair): ChangeDirection | undefined {
+  const [before, after] = pair.map((readings) => readings[id])
+  return before && after && createChangeTest(scenario, id, [pair])(before, after)
 }
 
 /**

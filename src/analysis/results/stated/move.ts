@@ -21,7 +21,6 @@ type StatedMove = {
   readonly texts: GainsAndCosts
   /** A sentence that says where the setting applies. Most sizes have none. */
   readonly scope: string | undefined
-  readonly isDrawback: boolean
 }
 
 const scopeByOwner: { readonly [owner in Owner]?: string } = {
@@ -47,7 +46,7 @@ export function statedMoveOf(changed: Scenario, change: ValueChange): StatedMove
   if (!usual) return undefined
 
   const specialCases = findSpecialCases({ changed, id: textIdOf(key), from: change.from, move, owner, isLibrdkafka })
-  const { gain, cost, unsimulated, isDrawback = false }: GainAndCost = Object.assign({}, usual, ...specialCases)
+  const { gain, cost, unsimulated }: GainAndCost = Object.assign({}, usual, ...specialCases)
   const isSimulated = (side: 'gain' | 'cost'): boolean =>
     unsimulated !== side && unsimulated !== 'both' && !texts.unsimulatedIn?.includes(changed.lab)
   return {
@@ -57,19 +56,17 @@ export function statedMoveOf(changed: Scenario, change: ValueChange): StatedMove
     gain: { text: gain, isSimulated: isSimulated('gain') },
     cost: { text: cost, isSimulated: isSimulated('cost') },
     conditions: [usual, ...specialCases].map(({ condition }) => condition).filter((text) => text !== undefined),
-    isDrawback,
   }
 }
 
-/** Returns the sentences that an advice adds to the drawbacks that its trials have measured. */
-export function statedDrawbacksOf(changed: Scenario, steps: readonly ValueChange[]): string[] {
+/** Returns the sentences about what a change needs, and about what else it applies to. */
+export function listConditionsOf(changed: Scenario, steps: readonly ValueChange[]): string[] {
   const sentences = new Set<string>()
   for (const step of steps) {
     const stated = statedMoveOf(changed, step)
     if (!stated) continue
-    if (stated.isDrawback) sentences.add(stated.cost.text)
     for (const condition of stated.conditions) sentences.add(condition)
-    if (stated.texts.isScopeDrawback && stated.scope) sentences.add(stated.scope)
+    if (stated.texts.reachesOthers && stated.scope) sentences.add(stated.scope)
   }
   return [...sentences]
 }

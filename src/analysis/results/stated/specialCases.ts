@@ -38,9 +38,8 @@ const specialCasesById: { readonly [id: string]: readonly SpecialCase[] | undefi
   'unclean.leader.election.enable': [describeElectionWithoutFollowers],
   placement: [describeReassignment],
   'broker.session.timeout.ms': [describeFencing],
-  'session.timeout.ms': [describeStaticRestart, describeOwnSessionEnd, warnOfUnreadPartitions],
+  'session.timeout.ms': [describeStaticRestart, describeOwnSessionEnd],
   'group.consumer.session.timeout.ms': [describeStaticRestart],
-  'group.instance.id': [warnOfUnreadPartitions],
   'partition.assignment.strategy': [describeAssignorSwitch],
 }
 
@@ -68,12 +67,10 @@ function canDuplicate(change: Change): boolean {
 const WITHOUT_FOLLOWERS = {
   gain: 'The topic has a single replica, so the change does not gain anything.',
   cost: 'The topic has a single replica, so the change does not cost anything.',
-  isDrawback: false,
 }
 const WAITS_FOR_LEADER = {
   gain: 'The producer learns whether the leader has written a record.',
   cost: 'Each write waits for the leader’s response.',
-  isDrawback: false,
 }
 
 function describeFirstAck({ from, move }: Change) {
@@ -87,7 +84,7 @@ function describeAcksWithoutFollowers(change: Change) {
 
 function describeIdempotenceWithoutRetries(change: Change) {
   if (change.move !== 'false' || canDuplicate(change)) return undefined
-  return { cost: 'If you allow retries later, they can duplicate and reorder records.', isDrawback: false }
+  return { cost: 'If you allow retries later, they can duplicate and reorder records.' }
 }
 
 function describeDuplicates(change: Change) {
@@ -119,8 +116,7 @@ function describeFewerCopies(change: Change) {
   if (change.move !== 'lower') return undefined
   const copies = Number(valueIn(change, change.id))
   if (copies > 1) return { cost: `An acknowledged record can have only ${copies} copies.` }
-  const cost = 'An acknowledged record can have a single copy, and is lost if that broker fails.'
-  return { cost, isDrawback: !hasOneReplica(change) }
+  return { cost: 'An acknowledged record can have a single copy, and is lost if that broker fails.' }
 }
 
 function describeElectionWithoutFollowers(change: Change) {
@@ -155,12 +151,6 @@ function describeStaticRestart(change: Change) {
 function describeOwnSessionEnd({ move, isLibrdkafka }: Change) {
   if (move !== 'lower' || !isLibrdkafka) return undefined
   return { condition: 'A consumer stops reading if it cannot reach its coordinator within the new timeout.' }
-}
-
-/** Advice for librdkafka also states the cost of a change that keeps a member in its group for longer. */
-function warnOfUnreadPartitions({ move, isLibrdkafka }: Change) {
-  const keepsMemberLonger = move === 'higher' || move === 'per-consumer'
-  return isLibrdkafka && keepsMemberLonger ? { isDrawback: true } : undefined
 }
 
 /** The list of a librdkafka consumer cannot have both kinds of assignor (rd_kafka_assignor_rebalance_protocol_check). */

@@ -1,13 +1,13 @@
 // Writes the results of a run for the terminal. Each variant gets a heading such as "Kafka 2.6: 262 s", followed by its
-// waits, the value of each measure, why it has this result, and what to set.
+// waits, the value of each measure, and why it has this result.
 //
-// The lines `Measures:` and `Cause` are for scripts, and those of a properties file are for copying, so they never wrap.
-// The causes and the advice come from the analysis, which repeats the run with changed inputs. It can be absent.
+// The lines `Measures:` and `Cause` are for scripts, so they never wrap.
+// The causes come from the analysis, which repeats the run with changed inputs. It can be absent.
 
 import { toPlainText } from '../../../base/core/text/richText.ts'
 import { styled, type TerminalScreen, withoutControls, wrapIndented } from '../../../base/core/text/terminal.ts'
 import { labOf } from '../../../base/scenario/labs.ts'
-import type { Advice, Explanation } from '../analysis.ts'
+import type { Explanation } from '../analysis.ts'
 import { shortResultsOf } from '../headline/shortResults.ts'
 import { variantName } from '../headline/variantNames.ts'
 import { chooseMainMeasure } from '../mainMeasure.ts'
@@ -19,8 +19,6 @@ import { detailsOf } from './details.ts'
 
 /** A line that wraps continues with this many more spaces. */
 const HANGING_INDENT = 4
-/** The text of a piece of advice starts after its number. */
-const ADVICE_INDENT = ' '.repeat('    1. '.length)
 
 /**
  * Returns the lines of all variants. Only the line `Measures:` has the figures of `measuredRun`, which can be another run.
@@ -62,10 +60,6 @@ function writeVariant(
   else if (otherCauses.length > 0) addParagraph(otherCauses.join(' '))
   if (notes.length > 0) addParagraph(`Difference: ${notes.map(toPlainText).join('; ')}`)
   if (mainExplanation && mainExplanation.cause.kind !== 'none') lines.push(withoutControls(writeCause(mainExplanation)))
-
-  const advice = run.analysis?.advice?.[variant] ?? []
-  if (advice.length > 0) lines.push('  What to set:')
-  for (const [index, entry] of advice.entries()) lines.push(...writeAdvice(entry, index + 1, screen.columns))
   return lines
 }
 
@@ -113,21 +107,4 @@ function writeCause({ cause, decidingInputs }: Explanation): string {
   const [{ key, text }] = decidingInputs
   if (key === undefined) return `  Cause: ${text}`
   return `  Cause (${cause.kind}): ${cause.inputs.join(', ')}`
-}
-
-/** Returns a numbered piece of advice: the lines that an operator applies, what they improve, and their drawbacks. */
-function writeAdvice({ applied, result, verified, note, costs }: Advice, number: number, columns: number): string[] {
-  const lines: string[] = []
-  for (const [index, change] of applied.entries()) {
-    const indent = index === 0 ? `    ${number}. ` : ADVICE_INDENT
-    lines.push(...wrapIndented(change.heading, columns, indent))
-    for (const line of change.lines) lines.push(`${ADVICE_INDENT}  ${line}`)
-  }
-
-  const sentences = [`${result}.`]
-  if (verified) sentences.push(verified)
-  if (note) sentences.push(note)
-  lines.push(...wrapIndented(sentences.join(' '), columns, ADVICE_INDENT))
-  for (const cost of costs) lines.push(...wrapIndented(`Drawback: ${cost.text}`, columns, ADVICE_INDENT))
-  return lines
 }

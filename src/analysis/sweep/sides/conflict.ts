@@ -17,6 +17,7 @@ import { keyInForce, listScaledValues } from '../../causes/changes.ts'
 import type { CauseSubject } from '../../causes/subject.ts'
 import { describeWaitParts, traceFailureCase } from '../../causes/tracedCase.ts'
 import type { ValueChange } from '../../results/applied.ts'
+import { applyValueChanges } from '../../results/applied.ts'
 import { compareReadings, thresholds } from '../../results/compare.ts'
 import { Cases } from '../../trials/cases.ts'
 import { CaseCheck, ROUND_VALUE_STARTS, runJobs } from '../../trials/check.ts'
@@ -102,7 +103,7 @@ function* findHelp(closest: Closest, changes: readonly TriedChange[]): Experimen
     const { change, check } = attempt
     yield* check.testFully([worstWait], { mostStarts: ROUND_VALUE_STARTS, dependsOnChance: true })
     if (!isClearlyShorter(closest, check)) continue
-    const delayCheck = checkOf(question, inDelay(change.apply(system, 0), sides), DELAY)
+    const delayCheck = checkOf(question, inDelay(applyValueChanges(system, 0, change.settings), sides), DELAY)
     yield* runJobs(delayCheck.first())
     yield* delayCheck.testFully([], { mostStarts: ROUND_VALUE_STARTS })
     if (delayCheck.tallyOf(0).failed === 0) return { settings: change.settings, wait: waitOf(attempt) }

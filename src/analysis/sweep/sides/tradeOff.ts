@@ -9,8 +9,7 @@ import type { Fault } from '../../../base/scenario/faults.ts'
 import type { Input } from '../../../base/scenario/inputs/input.ts'
 import { partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
-import { listUsualSituations } from '../../results/catalog.ts'
-import type { UsualFault } from '../../results/remedy.ts'
+import { type SituationParameters, worldOfEntry } from '../../results/catalog.ts'
 import type { TradeOffWords } from './tradeOffWords.ts'
 
 declare module '../../../base/scenario/labs.ts' {
@@ -91,11 +90,12 @@ export type Sides = Omit<SidesKey, 'faultsAre'> & {
   readonly ownFaultsClause: string
 }
 
-/** One of a lab's usual faults as the failure. */
-export const usualFailure = (
-  { fault, measure }: Pick<UsualFault, 'fault' | 'measure'>,
-  kinds: readonly string[],
-): DetectedFailure => ({ measure, kinds, world: { faults: [fault] } })
+/** One fault of a lab's catalog as the failure. */
+export const usualFailure = (fault: Fault, measure: string, kinds: readonly string[]): DetectedFailure => ({
+  measure,
+  kinds,
+  world: { faults: [fault] },
+})
 
 /** The `worldFor` of faults that end after the delay. With a length of 0, there is no fault. */
 export const temporaryFaults =
@@ -109,5 +109,9 @@ export const temporaryFaults =
 export const onAllNodes = ({ world }: Scenario, kind: string, at: number): Fault[] =>
   world.nodes.map((_, node) => ({ kind, node, at, on: true }))
 
-export const situationsOf = (system: Scenario): readonly UsualFault[] =>
-  listUsualSituations(partOf(system.lab, 'model').catalog?.(system))
+/** Returns the first fault of an entry of the lab's catalog, without an end. It starts when the catalog's main failure does. */
+export function faultOfEntry(system: Scenario, id: string, own: Partial<SituationParameters> = {}): Fault {
+  const catalog = partOf(system.lab, 'model').catalog?.(system)
+  const at = catalog?.entries[0].usual.at ?? 0
+  return worldOfEntry(catalog, id, { at, lengthMs: undefined, ...own }).faults[0]
+}

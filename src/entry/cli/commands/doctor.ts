@@ -1,4 +1,5 @@
 import { frameworkIds, libraries, type ReadOptions, syntaxes } from '../../../analysis/configFiles/context.ts'
+import type { CaseBudget } from '../../../analysis/trials/budget.ts'
 import { formatList } from '../../../base/core/text/grammar.ts'
 import { parseTypedNumber } from '../../../base/core/text/typedNumber.ts'
 import { newestLibrdkafka, recordedLibrdkafka } from '../../../base/kafka/librdkafka/versions.ts'
@@ -12,7 +13,8 @@ import {
   MAX_ASSUMED_MS,
   severities,
 } from '../../../tools/doctor/check.ts'
-import { toMarkdown, toText } from '../../../tools/doctor/formats/document.ts'
+import { withFixCosts } from '../../../tools/doctor/fixCosts.ts'
+import { toCostsText, toMarkdown, toText } from '../../../tools/doctor/formats/document.ts'
 import type { CheckedFile } from '../../../tools/doctor/formats/format.ts'
 import { toJson } from '../../../tools/doctor/formats/json.ts'
 import { toSarif } from '../../../tools/doctor/formats/sarif.ts'
@@ -20,9 +22,10 @@ import { checkIds, nameOf, namesCheck } from '../../../tools/doctor/names.ts'
 import type { Options, Report } from '../../../tools/doctor/report.ts'
 import { choiceOf, choices, describeOptions, formatOption, type OptionValues, parseArguments } from '../arguments.ts'
 import { checkFile } from '../checkFile.ts'
-import { type Command, EXIT, UsageError } from '../command.ts'
+import { type Command, EXIT, type Terminal, UsageError } from '../command.ts'
 import { findServersIn } from '../otherServers.ts'
 import { baseOption, pageAddress } from '../pageAddress.ts'
+import { performWithProgress } from '../simulate.ts'
 import { withNamedFiles } from '../variableFiles.ts'
 
 const formats = new Map(Object.entries({ text: toText, md: toMarkdown, json: toJson, sarif: toSarif }))
@@ -78,7 +81,7 @@ ${describeOptions(options)}
 
 Exit codes: 0 nothing is broken, 1 something is or may be broken, 2 wrong usage, input that is not read in full, or a check that did not run.`,
 
-  async run(args, terminal) {
+  async run(args, terminal, budget) {
     const { values, positionals } = parseArguments(args, options)
     if (positionals.length === 0) throw new UsageError('Specify a configuration file, or - for standard input.')
     const format = choiceOf('--format', values.format ?? 'text', formats)
@@ -95,12 +98,29 @@ Exit codes: 0 nothing is broken, 1 something is or may be broken, 2 wrong usage,
           isAlone: positionals.length === 1,
         }),
       )
-    terminal.write(format(files, { pageUrl: pageAddress(values.base), isVerbose: values.verbose ?? false }))
+    const formatOptions = { pageUrl: pageAddress(values.base), isVerbose: values.verbose ?? false }
+    // The findings do not wait for the tables of their fixes. SARIF has no sentence about a fix.
+    if (format === toText || format === toSarif) terminal.write(format(files, formatOptions))
+    if (format !== toSarif) {
+      const write = format === toText ? toCostsText : format
+      terminal.write(write(await addCosts(files, budget, terminal), formatOptions))
+    }
     const reports = files.map(({ report }) => report)
     const fails = ({ sections }: Report): boolean => sections.some((each) => isAtLeast(countingSeverity(each), failOn))
     if (reports.some((report) => fails(report) && unreadNotes(report).length === 0)) return EXIT.findings
     return reports.some(({ failures }) => failures.length > 0) ? EXIT.unusable : EXIT.fine
   },
+}
+
+async function addCosts(files: readonly CheckedFile[], budget: CaseBudget, terminal: Terminal): Promise<CheckedFile[]> {
+  await terminal.flush()
+  const costed: CheckedFile[] = []
+  for (const { path, report } of files)
+    costed.push({
+      path,
+      report: await performWithProgress(withFixCosts(report, budget), 'Comparing the fixes', terminal),
+    })
+  return costed
 }
 
 function parseReadOptions(values: OptionValues<typeof options>): ReadOptions {

@@ -10,15 +10,21 @@ import { RELEASE, sizeValuesOf, withAssumedSizes } from '../../../tools/review/a
 import type { ConfigurationFile, ConfiguredSystem, WithConfigurations } from '../../../tools/review/configured.ts'
 import { applyFiles, letsFilesDecideConsumers, withoutAssumedConsumers } from '../../../tools/review/example.ts'
 import type { DocumentOptions } from '../../../tools/review/formats/blocks.ts'
-import { reviewMarkdownOf, reviewTextOf } from '../../../tools/review/formats/documents.ts'
+import {
+  earlyVerdictsTextOf,
+  laterTablesTextOf,
+  reviewMarkdownOf,
+  reviewTextOf,
+} from '../../../tools/review/formats/documents.ts'
 import { reviewReportOf } from '../../../tools/review/formats/report.ts'
 import { failureImagesOf } from '../../../tools/review/html/failureImages.ts'
 import { writeReviewDocument } from '../../../tools/review/html/reviewDocument.ts'
 import { NEEDS_ANSWER } from '../../../tools/review/openQuestions.ts'
 import { readReview } from '../../../tools/review/question.ts'
-import { ReviewWork } from '../../../tools/review/review.ts'
+import { type Focus, ReviewWork } from '../../../tools/review/review.ts'
 import { runBand } from '../../../tools/review/runBand.ts'
 import { sharedSystemOf } from '../../../tools/review/sharedDraft.ts'
+import { withTables } from '../../../tools/review/tables.ts'
 import type { OpenQuestions, Review } from '../../../tools/review/types.ts'
 import { statusOfReview } from '../../../tools/review/words.ts'
 import { systemOf, usualSystem } from '../../reviewedSystem.ts'
@@ -121,12 +127,38 @@ The exit code is about the system without the proposed changes: 0 if all require
     const work = new ReviewWork(question)
     const { openSettings } = work.knownReviewOf(question)
     if (openSettings.keys.length > 0) terminal.warn(describeQuestions(question.system, openSettings))
-    const onProgress = (known: Review): void => terminal.progress(describeProgress(known))
+    const documentOptions = { ...cardOptionsOf(base), notes }
+    const isText = write === reviewTextOf
     const trials = createTrialRunner({ isLong: true })
-    const result = await performWith(work.review(question, { onProgress }), trials.run).finally(trials.close)
-    terminal.write(await write(result, { ...cardOptionsOf(base), notes }, base))
-    return EXIT_BY_STATUS[statusOfReview(result)]
+    try {
+      const watcher = {
+        onProgress: watchProgress(terminal, isText),
+        focus: (): Focus => ({ causes: isText ? 'failing' : 'all' }),
+      }
+      const result = await performWith(work.review(question, watcher), trials.run)
+      // The text does not wait for the tables of the changes.
+      if (isText) terminal.write(reviewTextOf(result, documentOptions))
+      terminal.progress('Comparing the changes with today')
+      const complete = await performWith(withTables(result, budget), trials.run)
+      terminal.write(
+        isText ? laterTablesTextOf(complete, documentOptions) : await write(complete, documentOptions, base),
+      )
+      return EXIT_BY_STATUS[statusOfReview(result)]
+    } finally {
+      trials.close()
+    }
   },
+}
+
+/** Returns a function that shows the progress. With `printsVerdicts`, it prints what fails today while the changes are still open. */
+function watchProgress(terminal: Terminal, printsVerdicts: boolean): (review: Review) => void {
+  let mustPrint = printsVerdicts
+  return (review) => {
+    terminal.progress(describeProgress(review))
+    if (!mustPrint || review.variants.some(({ isTesting }) => isTesting.today)) return
+    mustPrint = false
+    terminal.write(earlyVerdictsTextOf(review))
+  }
 }
 
 /** It comes before the first run, so that the user can stop the command and answer. */

@@ -1,9 +1,10 @@
-import { analyzeRun } from '../../../analysis/advice/analyze.ts'
+import { analyzeRun, withAdvice } from '../../../analysis/advice/analyze.ts'
 import type { AnsweredRun } from '../../../analysis/answer/answer.ts'
 import type { DrawnChoice } from '../../../analysis/answer/drawnRun.ts'
 import { compareCheck } from '../../../analysis/export/compareCheck.ts'
 import type { Run } from '../../../analysis/results/run.ts'
 import { describeUntestedSides } from '../../../analysis/sweep/question.ts'
+import type { Experiment } from '../../../base/runs/trial.ts'
 import { readLinkedBaseline } from '../../../base/scenario/link/was.ts'
 import { describeOptions, parseArguments } from '../arguments.ts'
 import { type Command, EXIT, type Terminal } from '../command.ts'
@@ -30,7 +31,7 @@ export const run: Command = {
   takes: 'scenario',
   summary: 'runs a scenario and prints the result',
   help: `Runs all variants of a scenario, tests what causes the result, and prints both.\n${SCENARIO_HELP}\n\n${describeOptions(options)}`,
-  async run(args, terminal) {
+  async run(args, terminal, budget) {
     const { values, positionals } = parseArguments(args, options)
     const { format, settings } = outputOf(values, runFormats, terminal.warn)
     const opened = runningToOutcome(await readOnlyScenario(positionals, terminal))
@@ -43,15 +44,24 @@ export const run: Command = {
     const shown = chooseShownRun(result, format)
     const baseline = readLinkedBaseline(asEditOf(opened.scenario, scenario))
     const draw = (run: Run, choice?: DrawnChoice): Run => drawAsPage(run, choice, format.showsPage)
-    // The table of a comparison is printed while its causes are still being tested.
+    // Each part is printed as soon as it is known: the table of a comparison, the results with their causes, and the advice.
+    const perform = <Result>(experiment: Experiment<Result>): Promise<Result> =>
+      performWithProgress(experiment, 'Testing', terminal)
+    const write = async (run: AnsweredRun): Promise<void> =>
+      writeParts(await format.write(run, settings, terminal.screen), terminal)
     function onComparison(answered: AnsweredRun): boolean {
       if (format.open) terminal.write([...format.open(answered, terminal.screen)].join(''))
       return !format.isNote
     }
-    const drawn = values.quick
-      ? draw(shown)
-      : await performWithProgress(analyzeRun(shown, draw, { baseline, onComparison }), 'Testing', terminal)
-    await writeParts(await format.write(drawn, settings, terminal.screen), terminal)
+    const analyzed = values.quick
+      ? { run: draw(shown) }
+      : await perform(analyzeRun(shown, draw, { baseline, onComparison }))
+    if (format.writeAdvice || !format.hasAdvice) await write(analyzed.run)
+    if (format.hasAdvice) {
+      const advised = await perform(withAdvice(analyzed, budget))
+      if (format.writeAdvice) terminal.write(format.writeAdvice(advised, terminal.screen).join(''))
+      else await write(advised)
+    }
     const untestedSides = describeUntestedSides(scenario, 'run')
     if (untestedSides) terminal.warn(untestedSides)
     if (check !== undefined) {

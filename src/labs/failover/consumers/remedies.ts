@@ -55,7 +55,7 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
   }))
   const larger = [1.5, 2, 4].map((factor) => Math.min(Math.ceil(factor * consumers), limits.consumers))
   const grown = larger.map((count) => ({ consumers: count, partitions: Math.max(count, partitions) }))
-  const names = { removals: avoids, unread: reduces, processedTwice: 'processedTwice', pause: 'pause consumer' }
+  const names = { removals: avoids, unread: reduces, processedTwice: 'processedTwice' }
   // With librdkafka, a short poll interval brings a short session. A search drops later remedies first, so it keeps the
   // interval only if the session alone is not enough.
   const bringsSession = ({ range = [] }: Remedy): number =>
@@ -63,6 +63,9 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
       usesLibrdkafka(scenario.variants[0], 'consumers') &&
         Number(range[0]?.[keys.maxPollInterval]) < now(keys.maxPollInterval),
     )
+  const isAboutMembership = ({ range = [], reduces: waits }: Remedy): boolean =>
+    waits !== undefined &&
+    [keys.sessionTimeout, keys.maxPollInterval, keys.instanceId].some((key) => key === Object.keys(range[0] ?? {})[0])
   const ofGroup = consumerRemedies(world, now, names, faults.length > 0).sort(
     (a, b) => bringsSession(a) - bringsSession(b),
   )
@@ -70,7 +73,9 @@ export function groupRemedies(scenario: Scenario, now: Present): Remedy[] {
     { ...request, options: ofBoth },
     ...ofGroup.map((each) =>
       // A session does not help while the consumers wait for a broker that hangs.
-      each.exposes && hangs ? { ...each, options: each.options.map((values) => ({ ...values, ...ofBoth[0] })) } : each,
+      isAboutMembership(each) && hangs
+        ? { ...each, options: each.options.map((values) => ({ ...values, ...ofBoth[0] })) }
+        : each,
     ),
     ...[consumerKey(API_VERSION_TIMEOUT_KEY), SETUP_KEY].flatMap((id) =>
       adjustable(now, id, {

@@ -18,7 +18,6 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
     removals: ['removals'],
     unread: ['unread'],
     processedTwice: 'duplicates',
-    pause: 'pause',
   })
   return [
     first,

@@ -1,6 +1,6 @@
 // The sides of a client's timeouts that are the same in each lab. `world` has a workload that sends during the faults.
 
-import { onAllNodes, situationsOf, type TradeOff, temporaryFaults } from '../../../analysis/sweep/sides/tradeOff.ts'
+import { faultOfEntry, onAllNodes, type TradeOff, temporaryFaults } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { TradeOffWords } from '../../../analysis/sweep/sides/tradeOffWords.ts'
 import { usesLibrdkafka } from '../../../base/kafka/clients.ts'
 import type { Scenario, World } from '../../../base/scenario/scenario.ts'
@@ -27,7 +27,7 @@ export function setupTradeOff(
   words: TradeOffWords,
   world: Partial<World> = {},
 ): TradeOff {
-  const [{ fault }] = situationsOf(system)
+  const fault = faultOfEntry(system, 'first-offline')
   const slowLinks = (roundTrip: number): World['faults'] => {
     const slower = Math.ceil(roundTrip / 2) - system.world.latency
     return slower > 0 ? onAllNodes(system, 'slow link', 0).map((each) => ({ ...each, slower })) : []

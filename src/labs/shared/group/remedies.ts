@@ -5,7 +5,6 @@
 import {
   adjustable,
   atMost,
-  lasting,
   MARGIN,
   only,
   type Present,
@@ -19,12 +18,11 @@ import { endsProcess, type GroupFault, type GroupWorld } from '../../../simulati
 import { BLOCKING_CALL } from './events/suspects.ts'
 import { type BatchCheck, checkBatches, recordsThatFit } from './scenario/batches.ts'
 
-/** The names that differ by lab: the ids of measures, and the kind of fault that pauses a consumer. */
+/** The ids of the measures, which differ by lab. */
 export type GroupNames = {
   readonly removals: readonly string[]
   readonly unread: readonly string[]
   readonly processedTwice: string
-  readonly pause: string
 }
 
 /** A rebalance waits for the batches in progress, so long ones are tried shorter. */
@@ -180,7 +178,6 @@ function adjustPollInterval({ world, current, names, batches, problems }: Group)
     lower: {
       usual: isStuck && canBeShorter && only(SHORTER_POLL_INTERVAL_MS),
       reduces: names.unread,
-      exposes: (intervalMs) => lasting('if a batch takes', 'slow batch', intervalMs + 10_000, names.removals[0]),
       noteFor: () => BLOCKING_CALL,
     },
     higher: { usual: problems.isSlow && [neededMs, 2.5 * neededMs], avoids: names.removals },
@@ -196,7 +193,6 @@ function addInstanceId({ names, problems }: Group): Remedy {
     // Rebalances after a restart are normal and not a problem, but this remedy is still offered for them.
     avoidsOrdinary: true,
     reduces: names.unread,
-    exposes: () => lasting('if a consumer closes for', 'close', 120_000, 'unread'),
   }
 }
 
@@ -235,7 +231,6 @@ function adjustSessionTimeout({ world, current, names, batches, problems }: Grou
     lower: {
       usual: waitsForSession && only(chooseShorterSession(currentMs)),
       reduces: names.unread,
-      exposes: (sessionMs) => lasting('if a consumer pauses for', names.pause, sessionMs, names.removals[0]),
     },
     higher: {
       usual: problems.mayNeedLongerSession && [leastForHeartbeatsMs, LONGEST_SESSION_MS],

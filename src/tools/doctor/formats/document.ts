@@ -12,6 +12,7 @@ import { blocksToText } from '../../../analysis/export/document/text.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { listContextLines } from '../contextLines.ts'
+import { nameOf } from '../names.ts'
 import { hasSeveralFixes, type Report } from '../report.ts'
 import { closingParagraph, diffBlock, optionalList, plainItem, titledList } from './commonBlocks.ts'
 import { type CheckedFile, type FormatOptions, linksTo, urlsAt } from './format.ts'
@@ -20,6 +21,22 @@ import { writeSectionResults } from './sectionResults.ts'
 
 export function toText(files: readonly CheckedFile[], { isVerbose, pageUrl }: FormatOptions): string {
   return blocksToText(writeFiles(files, isVerbose), urlsAt(pageUrl))
+}
+
+/** Returns the text that follows a report which was printed before the costs of its fixes were known. */
+export function toCostsText(files: readonly CheckedFile[], { pageUrl }: FormatOptions): string {
+  const items: ListItem[] = []
+  for (const { path, report } of files) {
+    for (const { id, line, tableCost, comparison } of report.sections.flatMap(({ findings }) => findings)) {
+      if (!tableCost || !comparison) continue
+      const place = [files.length > 1 && path, line && `line ${line}`].filter(Boolean).join(', ')
+      items.push({
+        text: [`[${nameOf(id)}]${place && ` (${place})`} ${tableCost}`],
+        links: [{ label: 'Open the table', scenario: comparison }],
+      })
+    }
+  }
+  return items.length > 0 ? `\n${blocksToText(titledList('What the fixes cost', items), urlsAt(pageUrl))}` : ''
 }
 
 export function toMarkdown(files: readonly CheckedFile[], { isVerbose, pageUrl }: FormatOptions): string {

@@ -24,14 +24,27 @@ function plainReport({ path, report }: CheckedFile, pageUrl: string): object {
     headline,
     severity,
     ...rest,
-    findings: findings.map(({ problem, cost, doubt, parts, brokers, needsMoreBrokers, relatedKeys, ...finding }) => ({
-      name: nameOf(finding.id),
-      ...plain(finding),
-      ...(finding.fix && {
-        fix: { ...finding.fix, changes: finding.fix.changes.map((each) => writtenChangeOf(section, each)) },
+    findings: findings.map(
+      ({
+        problem,
+        caveat,
+        comparison,
+        tableCost,
+        doubt,
+        parts,
+        brokers,
+        needsMoreBrokers,
+        relatedKeys,
+        ...finding
+      }) => ({
+        name: nameOf(finding.id),
+        ...plain(finding),
+        ...(finding.fix && {
+          fix: { ...finding.fix, changes: finding.fix.changes.map((each) => writtenChangeOf(section, each)) },
+        }),
+        ...(finding.severity !== 'fine' && { problem }),
       }),
-      ...(finding.severity !== 'fine' && { problem }),
-    })),
+    ),
     upgrade: upgrade.map(plain),
     remarks: remarks?.map(({ says, scenario }) => ({ says, link: scenario && runLink(scenario, pageUrl) })),
   }))

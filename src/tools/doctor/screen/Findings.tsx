@@ -3,6 +3,7 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { revealAndFocus } from '../../../app/controls/focus.ts'
 import { RichTextView } from '../../../app/controls/RichTextView.tsx'
+import { ProposalVerdict } from '../../../app/results/ProposalVerdict.tsx'
 import { navigateToScenario } from '../../../app/state/addressBar.ts'
 import { formatCount } from '../../../base/core/text/grammar.ts'
 import { toPlainText } from '../../../base/core/text/richText.ts'
@@ -60,7 +61,20 @@ type RowProps = {
 }
 
 function FindingRow({ finding, sections, startsOpen, children }: RowProps) {
-  const { severity, title, problem, sentence, line, scenario, fix, diff, cost, withFix = [], doubt } = finding
+  const {
+    severity,
+    title,
+    problem,
+    sentence,
+    line,
+    scenario,
+    fix,
+    diff,
+    caveat,
+    comparison,
+    withFix = [],
+    doubt,
+  } = finding
   const [chosen, setChosen] = useState<boolean>()
   const isOpen = chosen ?? startsOpen
   const shown = useMemo(() => chooseFindingScenario(finding), [finding])
@@ -89,7 +103,10 @@ function FindingRow({ finding, sections, startsOpen, children }: RowProps) {
       <div className="finding-body">
         {!isDrawn && explanation}
         {isOpen && shown && <FindingPicture {...{ finding, sections }} scenario={shown} />}
-        {fix && diff && <FixBox diff={diff} says={isDrawn ? (cost ?? '') : toPlainText(withFix)} />}
+        {fix && diff && <FixBox diff={diff} says={isDrawn ? (caveat ?? '') : toPlainText(withFix)} />}
+        {fix && comparison && (
+          <ProposalVerdict proposal={{ comparison }} isFinal={isOpen} hasOnlyCost onOpen={openFromCheck} />
+        )}
         {notes && <p className="doctor-note">{notes}</p>}
         {scenario && <RunButton scenario={scenario} className="link finding-lab" label="Open in the lab" />}
         <details className="more">
@@ -145,6 +162,12 @@ function ChangeList({ changes }: { readonly changes: readonly UpgradeChange[] })
   )
 }
 
+function openFromCheck(scenario: Scenario): void {
+  useDoctor.setState({ openedRun: scenario })
+  const label = shownDiagnosis(useDoctor.getState()) ? 'Your log' : 'Your configuration'
+  void navigateToScenario(scenario, { wayBack: { page: 'check', label, loadedAt: performance.timeOrigin } })
+}
+
 /** Leaves the check for a lab. When the user returns, the check continues at this button. */
 export function RunButton({
   scenario,
@@ -160,13 +183,8 @@ export function RunButton({
     if (useDoctor.getState().openedRun === scenario)
       requestAnimationFrame(() => revealAndFocus(button.current ?? undefined))
   }, [scenario])
-  const open = (): Promise<void> => {
-    useDoctor.setState({ openedRun: scenario })
-    const label = shownDiagnosis(useDoctor.getState()) ? 'Your log' : 'Your configuration'
-    return navigateToScenario(scenario, { wayBack: { page: 'check', label, loadedAt: performance.timeOrigin } })
-  }
   return (
-    <button type="button" ref={button} className={className} onClick={() => void open()}>
+    <button type="button" ref={button} className={className} onClick={() => openFromCheck(scenario)}>
       {label}
     </button>
   )

@@ -1,12 +1,15 @@
 // The document of a review as text, and as Markdown for a pull request.
 
 import type { Block } from '../../../analysis/export/document/blocks.ts'
+import { paragraph } from '../../../analysis/export/document/blocks.ts'
 import { blocksToMarkdown, type TargetOf } from '../../../analysis/export/document/markdown.ts'
 import { blocksToText } from '../../../analysis/export/document/text.ts'
+import { formatList } from '../../../base/core/text/grammar.ts'
 import { markdownUrl } from '../../../base/core/text/markdown.ts'
 import type { Review } from '../types.ts'
+import { describeAsCondition } from '../words.ts'
 import type { DocumentOptions } from './blocks.ts'
-import { outlineOf } from './outline.ts'
+import { laterTablesOf, outlineOf } from './outline.ts'
 
 /** GitHub takes 65,536 characters in a description or a comment. */
 const MAX_LENGTH = 65_000
@@ -15,6 +18,25 @@ const CUT =
 
 export const reviewTextOf = (review: Review, options: DocumentOptions): string =>
   blocksToText(outlineOf(review, { ...options, isPlainText: true }), options.urlOf)
+
+/** Returns a sentence about the failures that miss a requirement today, to print before the rest is known. It is empty without any. */
+export function earlyVerdictsTextOf({ variants }: Review): string {
+  const blocks = variants.flatMap(({ name, failures, rejection }) => {
+    const failing = failures.filter(({ status }) => status === 'fails')
+    if (failing.length === 0 || rejection !== undefined) return []
+    // The order of the failures still depends on which runs have arrived.
+    const conditions = failing.map(({ failure }) => describeAsCondition(failure)).sort()
+    const subject = variants.length > 1 ? `“${name}”` : 'the system'
+    return paragraph(`Today, ${subject} misses a requirement ${formatList(conditions)}.`)
+  })
+  return blocks.length > 0 ? `${blocksToText(blocks, () => undefined)}\n` : ''
+}
+
+/** Returns the text that follows a review which was printed before the tables of its changes had run. */
+export function laterTablesTextOf(review: Review, { urlOf }: DocumentOptions): string {
+  const blocks = laterTablesOf(review)
+  return blocks.length > 0 ? `\n${blocksToText(blocks, urlOf)}` : ''
+}
 
 /** Links are references, which are listed at the end. If not all fit, those of failures that hold are dropped first. */
 export function reviewMarkdownOf(review: Review, options: DocumentOptions): string {

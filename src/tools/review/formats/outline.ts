@@ -3,10 +3,10 @@
 // The document is for a meeting: the verdict with its cause, the system, the changes, other risks, one table, the pictures, what still fails, and the assumptions. It leaves
 // out what the table shows, and the method. The page and the JSON have that.
 
+import { formatProposalLine, listProposalLines } from '../../../analysis/answer/words.ts'
 import { differencesOf } from '../../../analysis/export/differences.ts'
 import { type Block, heading, paragraph } from '../../../analysis/export/document/blocks.ts'
 import { version } from '../../../analysis/export/version.ts'
-import type { Advice } from '../../../analysis/results/analysis.ts'
 import { ownerOf, realKeyOf } from '../../../analysis/results/applied.ts'
 import { premiseLinksOf } from '../../../analysis/results/notes/premiseLink.ts'
 import { groupBy } from '../../../base/core/groupBy.ts'
@@ -16,7 +16,6 @@ import { partOf } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { comparesSizes } from '../../../base/scenario/variantSizes.ts'
 import { assumedSizesOf } from '../assumedSizes.ts'
-import { writeDrawback } from '../benefit.ts'
 import { labReviewOf, removedFailuresOf } from '../failures.ts'
 import { describeRemedy, labelOfFinding } from '../findings.ts'
 import { headlineOf } from '../headline/headline.ts'
@@ -24,7 +23,7 @@ import { headlineNotesOf } from '../headline/notes.ts'
 import { unlimitedStopOf } from '../headline/unlimitedStop.ts'
 import { sharedSystemOf } from '../sharedDraft.ts'
 import { changedResultsOf, listedFailuresOf } from '../shownFailures.ts'
-import type { Changes, FailureResult, Review, VariantReview } from '../types.ts'
+import type { Changes, FailureResult, Review, ReviewAdvice, VariantReview } from '../types.ts'
 import { chooseExample, describeRequirements, describeSample, describeUpgrade, SCOPE } from '../words.ts'
 import type { DocumentOptions, Pictures } from './blocks.ts'
 import { type Reason, reasonsOf, type Topic } from './reasons.ts'
@@ -215,7 +214,11 @@ function variantBlocks(
   const changedResults = changedResultsOf(variant)
   const first = [
     ...section(level, 'Kafka does not start', rejection === undefined ? [] : [paragraph(rejection)]),
-    ...section(level, 'Changes', changes ? [...ownershipBlocks(changes), ...changes.advice.flatMap(adviceBlocks)] : []),
+    ...section(
+      level,
+      'Changes',
+      changes ? [...ownershipBlocks(changes), ...changes.advice.flatMap(adviceBlocks), ...tableBlocks(changes)] : [],
+    ),
     ...findings,
   ]
   if (rejection !== undefined && !changedResults) return first
@@ -246,8 +249,8 @@ function ownershipBlocks({ isOwn, rejection, advice }: Changes): Block[] {
   return [paragraph(whose)]
 }
 
-/** A change has 1 heading, because its result and costs are those of all its parts. */
-const adviceBlocks = ({ applied, result, verified, note, costs }: Advice): Block[] => [
+/** A change has 1 heading, because its reason is that of all its parts. */
+const adviceBlocks = ({ applied, reason, verified, warning, note }: ReviewAdvice): Block[] => [
   paragraph(strong(applied.map(({ heading }) => heading).join('. '))),
   ...applied
     .filter(({ lines }) => lines.length > 0)
@@ -258,5 +261,23 @@ const adviceBlocks = ({ applied, result, verified, note, costs }: Advice): Block
         syntax,
       }),
     ),
-  ...list(sentences([`${result}.`, note, ...costs.map(writeDrawback), verified].filter((text) => text !== undefined))),
+  ...list(sentences([`${reason}.`, warning, note, verified].filter((text) => text !== undefined))),
 ]
+
+/** Returns the gain and the cost of all changes, or nothing until their table has run. */
+function tableBlocks({ verdict, comparison }: Changes): Block[] {
+  if (!verdict || !comparison) return []
+  return [
+    paragraph('In typical runs of the usual situations, the changes together have this gain and this cost:'),
+    ...list(sentences(listProposalLines(verdict).map((line) => `${formatProposalLine(line)}.`))),
+    { kind: 'link', text: 'Open their table', scenario: comparison },
+  ]
+}
+
+/** Returns the same for a document that was written before the tables had run. */
+export const laterTablesOf = ({ variants }: Review): Block[] =>
+  variants.flatMap(({ name, changes }) => {
+    const blocks = changes ? tableBlocks(changes) : []
+    const title = variants.length > 1 ? `Gain and cost for ${name}` : 'Gain and cost'
+    return blocks.length > 0 ? [heading(2, title), ...blocks] : []
+  })

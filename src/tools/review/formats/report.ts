@@ -1,6 +1,7 @@
 // A review as plain data, for JSON and the library.
 
-import { changeReportsOf, measureReportsOf } from '../../../analysis/export/report.ts'
+import { changeReportOf, tableReportOf } from '../../../analysis/export/changeReport.ts'
+import { measureReportsOf } from '../../../analysis/export/report.ts'
 import { normalizeSpaces } from '../../../analysis/export/transcript.ts'
 import { version } from '../../../analysis/export/version.ts'
 import { asksForEnd, formatRequirement } from '../../../analysis/trials/requirement.ts'
@@ -49,7 +50,7 @@ function variantReportOf(variant: VariantReview): ReviewedVariant {
     ...(rejection !== undefined && { rejection }),
     failures: failures.map((failure) => failureReportOf(system, failure)),
     findings: variant.findings.map((finding) => findingReportOf(finding, changes)),
-    changes: changeReportsOf(changes?.advice ?? []),
+    changes: changes ? changeReportsOf(changes) : [],
     ...(changes?.isOwn && { isOwnProposal: true }),
     ...(changes?.rejection !== undefined && { proposalProblem: normalizeSpaces(changes.rejection) }),
     holdsWithChanges: statusOfFailures(changedResults) === 'holds',
@@ -63,6 +64,15 @@ function variantReportOf(variant: VariantReview): ReviewedVariant {
     assumed: [...assumed, ...method].map(normalizeSpaces),
     notSimulated: leftOut.map(normalizeSpaces),
   }
+}
+
+/** The table is about all changes, so only the first has it. */
+function changeReportsOf(changes: Changes): ReviewedVariant['changes'] {
+  const [first, ...others] = changes.advice.map((advice) => {
+    const note = [advice.warning, advice.note].filter(Boolean).join(' ')
+    return changeReportOf({ ...advice, note }, advice.reason)
+  })
+  return first ? [{ ...first, ...tableReportOf(changes) }, ...others] : []
 }
 
 function findingReportOf(finding: ShownFinding, changes: Changes | undefined): ReviewFinding {

@@ -2,7 +2,7 @@
 //
 //   Reads stop for up to 48 s if a consumer crashes.
 
-import { NOTICED_MS } from '../../../analysis/trials/fix.ts'
+import { NOTICED_MS } from '../../../analysis/results/compare.ts'
 import type { Reading } from '../../../base/core/measure.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { lowerFirst } from '../../../base/core/text/grammar.ts'

@@ -1,7 +1,6 @@
 // The dialog in which the user edits a failure that they have added to a review. Such a failure has one or more faults.
 
 import { useEffect } from 'react'
-import { listUsualSituations } from '../../../analysis/results/catalog.ts'
 import { parseScope } from '../../../analysis/trials/parseRequirement.ts'
 import { formatScope } from '../../../analysis/trials/requirement.ts'
 import { ControlGroup } from '../../../app/controls/InputControl.tsx'
@@ -27,7 +26,8 @@ const closeForm = (): void => useEditedFailure.setState({ fault: undefined, with
 /** Adds a failure with the lab's usual fault and opens its form, unless a limit is reached. */
 export function addOwnFailure(): void {
   const { scenario, page } = appState().draft
-  const fault = listUsualSituations(page.model.catalog?.(withOnlyVariant(scenario, 0))).at(0)?.fault
+  const entry = page.model.catalog?.(withOnlyVariant(scenario, 0)).entries[0]
+  const fault = entry?.worldFor(entry.usual).faults[0]
   if (!fault) return
   edit((system) => withOwnFailure(system, [fault]))
   const isAdded = appState().draft.scenario !== scenario

@@ -6,10 +6,12 @@ import { localWarning } from '../../../app/share/link.ts'
 import { teamAddress } from '../../../app/share/pageAddress.ts'
 import ShareMenu, { type ShareMenuItem } from '../../../app/share/ShareMenu.tsx'
 import { documentOptions } from '../../../app/share/snapshot.ts'
+import { completeTable, withKnownVerdict } from '../../../app/state/proposalTables.ts'
 import { setShareStatus } from '../../../app/state/shareStatus.ts'
 import { appState } from '../../../app/state/state.ts'
 import { scenarioWithView } from '../../../app/state/view/storedView.ts'
 import { errorMessage } from '../../../base/core/errorMessage.ts'
+import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { DocumentOptions } from '../formats/blocks.ts'
 import { reviewMarkdownOf } from '../formats/documents.ts'
 import { writeReviewDocument } from '../html/reviewDocument.ts'
@@ -27,14 +29,25 @@ export default function ReviewShareMenu({ close }: { readonly close: () => void 
   return <ShareMenu close={close} entries={[linkCopy, ...documentsOf(isPending), scenarioDownload]} />
 }
 
-/** Calls `write` with the causes of all failures. If they are known, that is during the click, as Safari's clipboard requires. */
+/** Calls `write` with all causes and tables. If they are known, that is during the click, as Safari's clipboard requires. */
 async function withCauses<Result>(write: (review: Review) => Promise<Result>): Promise<Result> {
   const review = reviewWithCauses()
-  if (!(review instanceof Promise)) return write(review)
+  if (!(review instanceof Promise) && listOpenTables(review).length === 0) return write(withKnownTables(review))
   setShareStatus({ text: 'Finding the cause of each result for the document…', isPending: true })
   const complete = await review
+  for (const comparison of listOpenTables(complete)) await completeTable(comparison, new AbortController().signal)
   setShareStatus({ text: 'The document is ready. You can get it from the Share menu.' })
-  return write(complete)
+  return write(withKnownTables(complete))
+}
+
+const withKnownTables = (review: Review): Review => ({
+  ...review,
+  variants: review.variants.map((each) => ({ ...each, changes: each.changes && withKnownVerdict(each.changes) })),
+})
+
+function listOpenTables(review: Review): Scenario[] {
+  const open = withKnownTables(review).variants.filter(({ changes }) => !changes?.verdict)
+  return open.map(({ changes }) => changes?.comparison).filter((comparison) => comparison !== undefined)
 }
 
 function documentsOf(isPending: boolean): ShareMenuItem[] {

@@ -10,7 +10,7 @@ import { formatCount, formatList } from '../../../../base/core/text/grammar.ts'
 import { formatDecimal } from '../../../../base/core/text/number.ts'
 import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
 import { applyValueChanges, settingsOf } from '../../../results/applied.ts'
-import { statedDrawbacksOf } from '../../../results/stated/move.ts'
+import { listConditionsOf, statedMoveOf } from '../../../results/stated/move.ts'
 import { formatTestedTime } from '../../rangeWords.ts'
 import { type Remark, scenarioOfRun } from '../../runs.ts'
 import { DELAY, FAILURE } from '../sides.ts'
@@ -94,9 +94,10 @@ function describeOtherSettings({ sides, variant }: AnswerContext): Remark | unde
       ? 'You can meet your limit if you change another setting too.'
       : 'Another setting shortens the wait, but not enough for your limit.',
     `With a timeout of ${formatTestedTime(at)} and ${formatList(lines)}, ${recovery}.`,
-    ...statedDrawbacksOf(changed, help.settings),
+    statedMoveOf(changed, help.settings[0])?.cost.text,
+    ...listConditionsOf(changed, help.settings),
   ]
-  return { text: sentences.join(' ') }
+  return { text: sentences.filter(Boolean).join(' ') }
 }
 
 /** Warns that another timeout, such as max.block.ms, expires during a delay whatever the value of this one is. */

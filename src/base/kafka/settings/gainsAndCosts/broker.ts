@@ -17,7 +17,6 @@ const followerLag: GainsAndCosts = {
     lower: {
       gain: 'A stalled follower holds up writes with acks=all for less time.',
       cost: 'A slow follower leaves the in-sync replicas sooner, so records have fewer copies or writes fail.',
-      isDrawback: true,
     },
   },
 }
@@ -28,12 +27,10 @@ export const brokerGainsAndCosts: GainsAndCostsById = {
       higher: {
         gain: 'With acks=all, an acknowledged record is sure to have more copies.',
         cost: 'Writes fail while fewer replicas are in sync than min.insync.replicas requires.',
-        isDrawback: true,
       },
       lower: {
         gain: 'Writes with acks=all succeed while more replicas are down.',
         cost: 'An acknowledged record can have fewer copies.',
-        isDrawback: true,
       },
     },
   },
@@ -42,12 +39,10 @@ export const brokerGainsAndCosts: GainsAndCostsById = {
       true: {
         gain: 'A partition can get a leader even if all its in-sync replicas are down.',
         cost: 'Acknowledged records are lost if a replica that is not in sync becomes the leader.',
-        isDrawback: true,
       },
       false: {
         gain: 'A replica that lacks committed records does not become the leader.',
         cost: 'If no in-sync replica is running, the partition stays offline.',
-        isDrawback: true,
       },
     },
   },
@@ -88,7 +83,6 @@ export const brokerGainsAndCosts: GainsAndCostsById = {
       lower: {
         gain: MOVES_SOONER,
         cost: 'A shorter pause can get a broker fenced, so it stops being a leader.',
-        isDrawback: true,
       },
     },
   },
@@ -98,7 +92,6 @@ export const brokerGainsAndCosts: GainsAndCostsById = {
       lower: {
         gain: MOVES_SOONER,
         cost: 'A broker that pauses for two thirds of the new timeout can lose its session.',
-        isDrawback: true,
       },
     },
   },

@@ -12,7 +12,6 @@ const setupTimeout: GainsAndCosts = {
     lower: {
       gain: 'The client gives up on a silent broker sooner, and can try another one.',
       cost: 'If a connection takes longer to open than the new timeout, the client gives up and tries again.',
-      isDrawback: true,
     },
   },
 }
@@ -26,7 +25,6 @@ const requestTimeout: GainsAndCosts = {
     lower: {
       gain: 'The client gives up on a silent broker sooner.',
       cost: 'If a request takes longer than the new timeout, the client sends it again.',
-      isDrawback: true,
     },
   },
 }
@@ -36,12 +34,10 @@ const callTimeout: GainsAndCosts = {
     higher: {
       gain: 'A call can outlast a longer outage of the brokers.',
       cost: 'The calling thread can block until the new timeout expires.',
-      isDrawback: true,
     },
     lower: {
       gain: 'The application gets an error sooner while the brokers are down.',
       cost: 'A call fails if it has to wait longer than the new timeout, even if the brokers come back later.',
-      isDrawback: true,
     },
   },
 }
@@ -73,7 +69,6 @@ export const clientGainsAndCosts: GainsAndCostsById = {
         gain: 'Fewer connection attempts load a broker that is in trouble.',
         cost: 'The client waits longer before it reconnects.',
         unsimulated: 'gain',
-        isDrawback: true,
       },
       lower: {
         gain: 'The client reconnects sooner after it loses a connection.',
@@ -147,7 +142,6 @@ export const clientGainsAndCosts: GainsAndCostsById = {
         gain: 'The client learns of new leaders and partitions sooner, even if no request fails.',
         cost: 'The brokers get more metadata requests.',
         unsimulated: 'cost',
-        isDrawback: true,
       },
     },
     inLibrdkafka: { unlimitedUpTo: 0 },
@@ -162,7 +156,6 @@ export const clientGainsAndCosts: GainsAndCostsById = {
       lower: {
         gain: 'The client can close an idle connection before a firewall silently drops it.',
         cost: 'The client reconnects more often.',
-        isDrawback: true,
       },
     },
     inLibrdkafka: { unlimitedUpTo: 0 },
@@ -188,7 +181,6 @@ export const clientGainsAndCosts: GainsAndCostsById = {
       lower: {
         gain: 'A client that knows only silent brokers returns to its bootstrap servers sooner.',
         cost: 'If the client cannot get metadata within the new time, it closes all its connections.',
-        isDrawback: true,
       },
     },
   },

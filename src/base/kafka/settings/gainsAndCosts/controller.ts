@@ -24,7 +24,6 @@ export const controllerGainsAndCosts: GainsAndCostsById = {
       lower: {
         gain: 'After a split vote or a lost vote, the next election starts sooner.',
         cost: 'If the votes take longer than the new timeout, the controllers start another election.',
-        isDrawback: true,
       },
     },
   },

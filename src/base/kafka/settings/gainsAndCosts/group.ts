@@ -52,7 +52,7 @@ const cooperative = {
 
 export const groupGainsAndCosts: GainsAndCostsById = {
   'session.timeout.ms': session,
-  'group.consumer.session.timeout.ms': { ...session, scope: CONSUMER_GROUPS, isScopeDrawback: true },
+  'group.consumer.session.timeout.ms': { ...session, scope: CONSUMER_GROUPS, reachesOthers: true },
   'heartbeat.interval.ms': heartbeat,
   'group.consumer.heartbeat.interval.ms': { ...heartbeat, scope: CONSUMER_GROUPS },
   'max.poll.interval.ms': {
@@ -60,12 +60,10 @@ export const groupGainsAndCosts: GainsAndCostsById = {
       higher: {
         gain: 'A consumer can work longer between two polls and keep its partitions.',
         cost: 'A consumer that hangs can delay a rebalance until the new timeout expires.',
-        isDrawback: true,
       },
       lower: {
         gain: REPLACED_SOONER,
         cost: 'A consumer loses its partitions if the time for a batch is longer than the new interval.',
-        isDrawback: true,
       },
     },
     inLibrdkafka: {
@@ -73,7 +71,6 @@ export const groupGainsAndCosts: GainsAndCostsById = {
         lower: {
           gain: REPLACED_SOONER,
           cost: 'A consumer loses its partitions if the time between two polls is longer than the new interval.',
-          isDrawback: true,
         },
       },
     },
@@ -159,7 +156,6 @@ export const groupGainsAndCosts: GainsAndCostsById = {
         gain: 'After a crash, fewer records are processed again.',
         cost: 'The coordinator gets more commits.',
         unsimulated: 'cost',
-        isDrawback: true,
       },
     },
     inLibrdkafka: { unlimitedUpTo: 0 },
@@ -170,7 +166,6 @@ export const groupGainsAndCosts: GainsAndCostsById = {
         gain: 'Your code does not have to store offsets.',
         cost: 'A consumer that crashes can skip the record in progress.',
         unsimulated: 'gain',
-        isDrawback: true,
       },
       false: {
         gain: 'A consumer that crashes does not skip the record in progress.',
@@ -258,13 +253,11 @@ export const groupGainsAndCosts: GainsAndCostsById = {
       higher: {
         gain: 'A committed offset has more copies.',
         cost: 'Commits fail while fewer replicas are in sync than min.insync.replicas requires.',
-        isDrawback: true,
       },
       lower: {
         gain: 'Commits succeed while more replicas are down.',
         cost: 'A committed offset can have fewer copies, and records are processed again if it is lost.',
         unsimulated: 'cost',
-        isDrawback: true,
       },
     },
   },

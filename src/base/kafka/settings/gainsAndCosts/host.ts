@@ -32,7 +32,7 @@ const dataLimit: GainsAndCosts = {
 
 export const hostGainsAndCosts: GainsAndCostsById = {
   [sysctlNames.synRetries]: {
-    isScopeDrawback: true,
+    reachesOthers: true,
     moves: {
       higher: {
         gain: 'A connection attempt outlasts a longer network problem.',
@@ -68,7 +68,7 @@ export const hostGainsAndCosts: GainsAndCostsById = {
       },
     },
   },
-  [sysctlNames.dataRetries]: { ...dataLimit, isScopeDrawback: true },
+  [sysctlNames.dataRetries]: { ...dataLimit, reachesOthers: true },
   [sysctlNames.userTimeout]: { ...dataLimit, scope: 'It is an option of a single socket.', unlimitedUpTo: 0 },
   [sysctlNames.keepaliveIdle]: {
     moves: {
@@ -98,7 +98,6 @@ export const hostGainsAndCosts: GainsAndCostsById = {
         gain: 'The client finds a broker’s new address sooner.',
         cost: 'The whole JVM makes more DNS queries.',
         unsimulated: 'cost',
-        isDrawback: true,
         condition: 'DNS servers have their own caches, which can still return the old address.',
       },
     },

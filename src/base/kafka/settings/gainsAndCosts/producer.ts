@@ -14,20 +14,18 @@ const QUEUE_FILLS = 'During an outage, the queue is full sooner, and new records
 const severalAcks = {
   gain: 'A write waits for a fixed number of replicas, and not for the slowest one.',
   cost: 'An acknowledged record can be lost if a replica that lacks it becomes the leader.',
-  isDrawback: true,
 }
 
 const acks: GainsAndCosts = {
   unsimulatedIn: ['requests'],
   moves: {
-    0: { gain: 'The producer does not wait for any response.', cost: CAN_BE_LOST, isDrawback: true },
-    1: { gain: 'A write does not wait for the followers.', cost: CAN_BE_LOST, isDrawback: true },
+    0: { gain: 'The producer does not wait for any response.', cost: CAN_BE_LOST },
+    1: { gain: 'A write does not wait for the followers.', cost: CAN_BE_LOST },
     2: severalAcks,
     3: severalAcks,
     all: {
       gain: 'An acknowledged record survives as long as one in-sync replica does.',
       cost: 'Each write waits for the followers.',
-      isDrawback: true,
     },
   },
 }
@@ -44,13 +42,12 @@ export const producerGainsAndCosts: GainsAndCostsById = {
       false: {
         gain: 'The producer can use any acks, and does not wait for a producer ID.',
         cost: 'Retries can duplicate and reorder records.',
-        isDrawback: true,
       },
     },
   },
   'delivery.timeout.ms': {
     moves: {
-      higher: { gain: OUTLASTS_OUTAGE, cost: 'Waiting records take up buffer.memory for longer.', isDrawback: true },
+      higher: { gain: OUTLASTS_OUTAGE, cost: 'Waiting records take up buffer.memory for longer.' },
       lower: {
         gain: 'The application learns sooner that a record was not delivered.',
         cost: 'Records fail if an outage lasts longer than the new timeout.',
@@ -59,7 +56,7 @@ export const producerGainsAndCosts: GainsAndCostsById = {
     inLibrdkafka: {
       unlimitedUpTo: 0,
       moves: {
-        higher: { gain: OUTLASTS_OUTAGE, cost: 'Waiting records take up the queue for longer.', isDrawback: true },
+        higher: { gain: OUTLASTS_OUTAGE, cost: 'Waiting records take up the queue for longer.' },
       },
     },
   },
@@ -72,7 +69,6 @@ export const producerGainsAndCosts: GainsAndCostsById = {
       lower: {
         gain: 'The producer learns sooner that the followers have not copied a batch.',
         cost: 'If a request takes longer than the new timeout, the client sends it again.',
-        isDrawback: true,
       },
     },
   },
@@ -132,7 +128,6 @@ export const producerGainsAndCosts: GainsAndCostsById = {
         gain: HOLDS_MORE,
         cost: 'The producer needs enough heap for the larger buffer.',
         unsimulated: 'cost',
-        isDrawback: true,
       },
       lower: {
         gain: 'The producer needs less heap.',
@@ -146,7 +141,6 @@ export const producerGainsAndCosts: GainsAndCostsById = {
           gain: HOLDS_MORE,
           cost: 'The producer needs enough memory for the larger buffer.',
           unsimulated: 'cost',
-          isDrawback: true,
         },
         lower: { gain: 'The producer needs less memory.', cost: QUEUE_FILLS, unsimulated: 'gain' },
       },
@@ -159,7 +153,6 @@ export const producerGainsAndCosts: GainsAndCostsById = {
         gain: HOLDS_MORE,
         cost: 'The producer needs more memory for the queued records, up to queue.buffering.max.kbytes.',
         unsimulated: 'cost',
-        isDrawback: true,
       },
       lower: { gain: 'The producer needs less memory.', cost: QUEUE_FILLS, unsimulated: 'gain' },
     },

@@ -72,13 +72,11 @@ export const sizeGainsAndCosts: GainsAndCostsById = {
         gain: 'Each record has more copies, so more brokers can fail.',
         cost: 'The topic needs more disk space and replication traffic.',
         unsimulated: 'cost',
-        isDrawback: true,
       },
       lower: {
         gain: 'The topic needs less disk space and replication traffic.',
         cost: 'Each record has fewer copies, so fewer brokers can fail.',
         unsimulated: 'gain',
-        isDrawback: true,
       },
     },
   },

@@ -10,8 +10,6 @@ export type GainAndCost = {
   readonly cost: string
   /** The side that no run can show, such as throughput, memory or the load on a broker. */
   readonly unsimulated?: 'gain' | 'cost' | 'both'
-  /** Advice lists this cost among its drawbacks. That is for a serious cost which the trials of an advice can miss. */
-  readonly isDrawback?: boolean
   /** What else somebody who makes this change must know, such as how to roll it out. */
   readonly condition?: string
 }
@@ -23,8 +21,8 @@ export type GainsAndCosts = {
   readonly help?: string
   /** Where the setting applies, if its owner alone does not say that. */
   readonly scope?: string
-  /** Advice lists the scope among its drawbacks, because the change also affects other applications. */
-  readonly isScopeDrawback?: true
+  /** The change also affects other applications, so advice states its scope. */
+  readonly reachesOthers?: true
   /** Values up to this one stand for "no limit", so they count as the highest. */
   readonly unlimitedUpTo?: 0 | -1
   /** The labs that have the setting, but simulate neither its gain nor its cost. */

@@ -106,7 +106,6 @@ export const bootstrapCheck: Check = {
     if (before.at === undefined && before.attempts.some(({ host }) => host !== before.attempts[0].host))
       return undefined
     const { state } = trial.before.send
-    const longer = fix?.changes.find(({ key }) => key === blockKey)?.value
     const doubt = state === 'continued' ? '' : describeSingleServer(config) + describeServerCount(config)
     const sentence: RichText = [
       'If the first bootstrap server that the producer tries is offline, ',
@@ -137,7 +136,7 @@ export const bootstrapCheck: Check = {
         code('send()'),
         ` gets its metadata in time, after ${formatDuration(after.send.waited)}.`,
       ],
-      cost: longer && `If all brokers are offline, send() then blocks for ${formatDuration(Number(longer))}.`,
+      comparison: fix && scenario,
     }
   },
 }

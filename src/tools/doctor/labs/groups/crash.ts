@@ -22,16 +22,6 @@ export function consumerCrashes(config: Configuration): Setup {
 
 const recoversSoon = (run: VariantRun): boolean => unreadTimeOf(run) <= NOTABLE_ABOVE
 
-/** Says in which times a healthy consumer sends no heartbeats, so that a shorter session could remove it. */
-function describeDrawback(config: Configuration, { world }: VariantRun): string {
-  if (!world.behavior.heartbeatThread)
-    return 'But a consumer is removed from its group if a pause or a batch takes longer than the new session timeout.'
-  const isStaticMember = Boolean(config.given[keys.instanceId])
-  if (isStaticMember)
-    return 'But a consumer is removed from its group if a pause or a restart takes longer than the new session timeout.'
-  return 'But a consumer is removed from its group if it pauses for longer than the new session timeout.'
-}
-
 export const crashCheck: Check = {
   id: 'crash',
   title: 'Recovery from a consumer crash',
@@ -60,12 +50,7 @@ export const crashCheck: Check = {
         code(`${keyInForce(keys.sessionTimeout, world)}=${world.config.sessionTimeout}`),
         `, nobody reads the partitions of a crashed consumer for ${formatUnread(result.before)}.`,
       ],
-      ...evidenceOf(
-        result,
-        NOT_SIMULATED,
-        (after) => `Reading then stops for ${formatUnread(after)}.`,
-        describeDrawback(config, result.before),
-      ),
+      ...evidenceOf(result, NOT_SIMULATED, (after) => `Reading then stops for ${formatUnread(after)}.`),
     }
   },
 }

@@ -54,8 +54,6 @@ export const sessionLimitsCheck: Check = {
       adapt: () => ({ knobs: { sessionLimits: true } }),
       measure: firstVariantRun,
       isGood: ({ trace }) => eventsOfKind(trace, ASSIGNED).length > 0,
-      // Without the fix there is no group, so nothing in it gets worse.
-      mayRise: ['rebalances', 'removals'],
       candidates: sessions.map((each) => withSessionTimeout(config, each)),
     })
     return {

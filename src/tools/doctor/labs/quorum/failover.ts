@@ -41,7 +41,6 @@ export const failoverCheck: Check = {
       lowers: [FETCH],
     })
     const outage = result?.before.leaderless ?? { value: numberIn(config, FETCH), atLeast: false }
-    const lowersFetchTimeout = result?.fix?.changes.some(({ key }) => key === FETCH)
     return {
       severity: severityOf(outage),
       keys: [FETCH, ELECTION],
@@ -58,9 +57,6 @@ export const failoverCheck: Check = {
         result,
         NOT_SIMULATED,
         (after) => `The failover takes ${formatResultDuration(after.leaderless.value, true)}.`,
-        lowersFetchTimeout
-          ? 'But an election can start whenever the active controller pauses for longer than the fetch timeout.'
-          : undefined,
       ),
     }
   },

@@ -75,8 +75,8 @@ export const lostResponseCheck: Check = {
         NOT_SIMULATED,
         (after) =>
           `${after.timeouts.value > 0 ? 'The leader stays, because the other controllers refuse to start an election (pre-vote)' : 'The follower retries in time'}. The run has ${formatDisruptions(after)}.`,
-        isShortened ? describeNeededSpeed(config.kafka, newRequestTimeout) : undefined,
       ),
+      caveat: isShortened ? describeNeededSpeed(config.kafka, newRequestTimeout) : undefined,
     }
   },
 }

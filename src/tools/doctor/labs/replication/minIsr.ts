@@ -168,8 +168,8 @@ function reportFailingWrites(config: Configuration): MinIsrOutcome {
     ...evidenceWithoutRun(canLowerMinimum ? [changeTo(MIN_ISR, factorOf(config))] : undefined),
   }
   if (!canLowerMinimum) return { ...outcome, noFix: NEEDS_BROKERS }
-  const cost = `The write is acknowledged with only ${formatCount(factorOf(config), 'copy', 'copies')}. ${NEEDS_BROKERS}`
-  return { ...outcome, withFix: [], cost }
+  const caveat = `The write is acknowledged with only ${formatCount(factorOf(config), 'copy', 'copies')}. ${NEEDS_BROKERS}`
+  return { ...outcome, withFix: [], caveat }
 }
 
 /**

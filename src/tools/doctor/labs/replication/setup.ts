@@ -65,8 +65,6 @@ export const lossTrial = (setup: Setup, candidates: CheckPlan['candidates']): Ch
   ...setup,
   measure: (trace) => trace,
   avoids: ['lost'],
-  // The same record is lost, but the producer no longer considers it written.
-  mayRise: ['visible'],
   candidates,
 })
 

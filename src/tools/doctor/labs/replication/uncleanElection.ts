@@ -61,7 +61,6 @@ export const uncleanElectionCheck: Check = {
     const changes = [changeTo(UNCLEAN, 'false')]
     const canRun = hasBrokersForRun(config)
     const result = canRun ? yield* runTrial(config, lossTrial(setup, [changes])) : undefined
-    const cost = 'But the partition is offline until an in-sync replica returns.'
     return {
       severity: 'risky',
       keys: [UNCLEAN],
@@ -73,8 +72,11 @@ export const uncleanElectionCheck: Check = {
           : '',
       ],
       ...(canRun
-        ? evidenceOf(result, NOT_SIMULATED, (after) => `The partition loses ${formatLost(after)}.`, cost)
-        : { ...evidenceWithoutRun(changes), cost: 'The partition is then offline until an in-sync replica returns.' }),
+        ? evidenceOf(result, NOT_SIMULATED, (after) => `The partition loses ${formatLost(after)}.`)
+        : {
+            ...evidenceWithoutRun(changes),
+            caveat: 'The partition is then offline until an in-sync replica returns.',
+          }),
     }
   },
 }

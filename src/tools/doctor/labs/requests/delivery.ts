@@ -10,7 +10,7 @@ import { numberIn, verdictOf } from '../../../../base/kafka/verdicts/verdict.ts'
 import { compareVersions, minorOf } from '../../../../base/kafka/versions.ts'
 import { DELIVERY, LINGER, REQUEST } from '../../../../labs/client/requests/presets/parts.ts'
 import { describeRetryCondition } from '../../../../labs/shared/client/retryCondition.ts'
-import type { Check, Configuration, SettingChange, Setup } from '../../check.ts'
+import type { Check, CheckResult, Configuration, SettingChange, Setup } from '../../check.ts'
 import { brokerFor, failoverTime, hasOneBroker } from '../../cluster.ts'
 import { deliveryTimeoutTexts } from '../../rejectionTexts.ts'
 import { settingIn } from '../../sentences.ts'
@@ -91,12 +91,12 @@ function shorterAttempts(config: Configuration): SettingChange[] {
 }
 
 /** Says what more retries cost a producer that is not idempotent. */
-function retryEvidenceOf(config: Configuration, trial: FixResult<RecordResult>): ReturnType<typeof recordEvidenceOf> {
+function retryEvidenceOf(config: Configuration, trial: FixResult<RecordResult>): Partial<CheckResult> {
   const evidence = recordEvidenceOf(trial)
   const changes = trial.fix?.changes ?? []
   const isIdempotent = valueInForce(withChanges(config, changes), 'enable.idempotence') === 'true'
   if (isIdempotent || !changes.some(({ key }) => key === RETRIES)) return evidence
-  return { ...evidence, cost: 'Without idempotence, retries can duplicate or reorder records.' }
+  return { ...evidence, caveat: 'Without idempotence, retries can duplicate or reorder records.' }
 }
 
 export const upgradeCheck: Check = {
@@ -224,8 +224,6 @@ export const retriesCheck: Check = {
       ...setup,
       measure: lastRecordOf,
       avoids: ['failed', 'pending', 'unwritten'],
-      // The record that is now delivered late failed before.
-      mayRise: ['slowest'],
       candidates: [[moreRetries(config)], [changeTo(RETRIES, 2000)]],
       mayReset: true,
     })

@@ -19,7 +19,7 @@ export function Diff({ text }: { readonly text: string }) {
   )
 }
 
-/** A fix as a diff, whose new lines can be copied into the file. `says` is its cost, or what it does if no picture shows that. */
+/** A fix as a diff, whose new lines can be copied into the file. `says` is its caveat, or what it does if no picture shows that. */
 export function FixBox({ diff, says }: { readonly diff: string; readonly says: string }) {
   const newLines = diff.split('\n').flatMap((line) => (line.startsWith('+') ? line.slice(1) : []))
   return (

@@ -1,8 +1,10 @@
-// The failures that a review runs. Times are in ms.
+// The failures that a review runs. Each is an entry of the lab's catalog, on each kind of broker or zone, and with a length
+// of the review's own. Times are in ms.
 //
 // A crash and a loss of packets have no end, so no setting can pass by waiting for the repair. A pause is longer than
 // the default sessions of KRaft and ZooKeeper, a stall than replica.lag.time.max.ms, and a hang than max.poll.interval.ms.
 
+import { type Catalog, type SituationParameters, worldOfEntry } from '../../../../analysis/results/catalog.ts'
 import { formatPreciseDuration } from '../../../../base/core/text/duration.ts'
 import { recordIntervalOf } from '../../../../base/scenario/declared/recordRate.ts'
 import { normalizeFault } from '../../../../base/scenario/faultFields.ts'
@@ -10,6 +12,7 @@ import type { Fault } from '../../../../base/scenario/faults.ts'
 import { labOf } from '../../../../base/scenario/labs.ts'
 import { type Scenario, withWorld } from '../../../../base/scenario/scenario.ts'
 import { modeOf } from '../../../../labs/failover/behavior/releases.ts'
+import { catalog, FOLLOWER_RETURNS_AFTER_MS } from '../../../../labs/failover/catalog.ts'
 import { FOLLOWER_LAG_MS } from '../../../../labs/failover/results/hiddenRisks.ts'
 import { offsetsReplicasIn } from '../../../../labs/failover/scenario/offsetsTopic.ts'
 import { assignmentsIn } from '../../../../labs/failover/scenario/placement.ts'
@@ -30,7 +33,7 @@ type Declared = {
   readonly detail: string
   /** The broker or the zone, if the failure can have several: `broker 3` or `zone B`. */
   readonly place?: string
-  readonly faults: readonly Partial<Fault>[]
+  readonly faults: readonly Fault[]
   /** Absent if the faults are momentary. */
   readonly length?: number
   /** A broker that fails without warning. */
@@ -42,6 +45,7 @@ type Declared = {
 type Roles = {
   readonly scenario: Scenario
   readonly workload: CompleteFailover
+  readonly situations: Catalog
   /** A broker of each kind, in two orders. The first is a leader with as few other roles as possible, or with as many. */
   readonly plainFirst: readonly BrokerKind[]
   readonly centralFirst: readonly BrokerKind[]
@@ -56,10 +60,15 @@ function rolesOf(system: Scenario): Roles {
   return {
     scenario,
     workload: failoverOf(scenario),
+    situations: catalog(scenario),
     plainFirst: byRoles(1),
     centralFirst: byRoles(-1),
   }
 }
+
+/** Returns the faults of an entry of the catalog. They get their end from the failure's length, which the user can change. */
+const faultsOf = ({ situations }: Roles, id: string, own: Partial<SituationParameters> = {}): readonly Fault[] =>
+  worldOfEntry(situations, id, { at: START_AT, node: 0, lengthMs: undefined, ...own }).faults
 
 const lagTimeOf = ({ variants }: Scenario): number => Number(variants[0].config.cluster?.[keys.lagTime] ?? 0)
 
@@ -79,14 +88,15 @@ export const endsBeforePollTimeout = (system: Scenario, { id, hasOwnLength }: Fa
   id === 'consumer-hangs' && !hasOwnLength && pollIntervalOf(system) > MAX_POLL_INTERVAL_MS
 
 const ofZone =
-  (title: string, detail: string, kind: string) =>
-  ({ scenario, workload }: Roles): Declared[] => {
+  (title: string, detail: string, entryId: string) =>
+  (roles: Roles): Declared[] => {
+    const { scenario, workload } = roles
     if (workload.zones === 1) return []
     return listZoneKinds(scenario).map(({ zone, firstBroker }) => ({
       title,
       detail: `zone ${zone}, ${detail}`,
       place: `zone ${zone}`,
-      faults: [{ kind, zone }],
+      faults: faultsOf(roles, entryId, { fields: { zone } }),
       length: Infinity,
       abrupt: firstBroker,
     }))
@@ -102,58 +112,46 @@ export const LEADER_ISOLATED = 'leader-isolated'
  * The followers of a partition fail, so that its leader is alone in the ISR, and then the leader does too. A follower
  * returns first. With 3 replicas, 1 follower only falls behind, so no more than 2 brokers are down (KAFKA-1555).
  */
-function twoBrokersFail({ scenario, workload, plainFirst }: Roles): Declared[] {
+function twoBrokersFail(roles: Roles): Declared[] {
+  const { scenario, workload, plainFirst } = roles
   if (workload.replicas === 1) return []
-  const secondAt = START_AT + Math.min(2 * (lagTimeOf(scenario) || 30_000), 600_000)
-  const backAt = secondAt + 20_000
-  const assignments = assignmentsIn(scenario, 0)
+  const firstStepMs = Math.min(2 * (lagTimeOf(scenario) || 30_000), 600_000)
+  const lengthMs = FOLLOWER_RETURNS_AFTER_MS + workload.startupTime + 10_000
   const leaders = listLeaders(plainFirst)
     .map(({ broker }) => broker)
     .sort((a, b) => a - b)
-  return leaders.map((leader) => {
-    const [, first, ...others] = assignments.find((replicas) => replicas[0] === leader) ?? assignments[0]
-    return {
-      title: 'Two brokers fail in turn',
-      detail: `first a follower, then its leader, ${placeOf(leader)}${others.length > 0 ? ', while no other replica is in sync' : ''}; only lost records count`,
-      place: placeOf(leader),
-      measures: ['lost'],
-      faults: [
-        { kind: 'kill', node: first, until: backAt },
-        ...others.map((node) => ({ kind: 'cut replication', node, until: secondAt })),
-        { kind: 'kill', node: leader, at: secondAt, until: backAt + workload.startupTime + 10_000 },
-      ],
-    }
-  })
+  return leaders.map((leader) => ({
+    title: 'Two brokers fail in turn',
+    detail: `first a follower, then its leader, ${placeOf(leader)}${workload.replicas > 2 ? ', while no other replica is in sync' : ''}; only lost records count`,
+    place: placeOf(leader),
+    measures: ['lost'],
+    faults: faultsOf(roles, 'followers-then-leader', { node: leader, firstStepMs, lengthMs }),
+  }))
 }
 
 /** Clients notice a separate controller only while it has to move leaders. */
-function controllerCrashes({ scenario, workload, plainFirst }: Roles): Declared[] {
+function controllerCrashes(roles: Roles): Declared[] {
+  const { scenario, workload, plainFirst } = roles
   if (modeOf(scenario.variants[0]) !== 'KRaft') return []
   const { active = 0, combined = 0 } = controllersOf(workload, [], scenario.world.nodes.length) ?? {}
-  const crash = { kind: 'kill controller' }
-  if (active < combined)
-    return [
-      {
-        title: 'The active controller crashes',
-        detail: 'it is also a broker',
-        faults: [crash],
-        abrupt: active,
-        length: Infinity,
-      },
-    ]
-
+  if (active < combined) {
+    const [ofController] = faultsOf(roles, 'controller-killed')
+    const title = 'The active controller crashes'
+    return [{ title, detail: 'it is also a broker', faults: [ofController], abrupt: active, length: Infinity }]
+  }
   return plainFirst.map(({ broker, name }) => ({
     title: 'The active controller and a broker crash',
     detail: `at the same time as ${name}`,
     place: placeOf(broker),
-    faults: [crash, { kind: 'kill', node: broker }],
+    faults: faultsOf(roles, 'controller-killed', { node: broker }),
     abrupt: broker,
     length: Infinity,
   }))
 }
 
 /** A follower of the topic stalls. One of the offsets partition also blocks commits, so it is tried too if it is another broker. */
-function followerStalls({ scenario }: Roles): Declared[] {
+function followerStalls(roles: Roles): Declared[] {
+  const { scenario } = roles
   const ofTopic = assignmentsIn(scenario, 0)[0].slice(1, 2)
   if (ofTopic.length === 0) return []
   const ofOffsets = hasConsumers(scenario) ? offsetsReplicasIn(scenario, 0).slice(1) : []
@@ -162,7 +160,7 @@ function followerStalls({ scenario }: Roles): Declared[] {
     title: 'A follower stalls',
     detail: ofTopic.includes(broker) ? 'it stops fetching' : 'it stops fetching the offsets topic too',
     ...(followers.length > 1 && { place: placeOf(broker) }),
-    faults: [{ kind: 'cut replication', node: broker }],
+    faults: faultsOf(roles, 'follower-stalls', { node: broker }),
     length: Math.min(Math.max(60_000, 2 * lagTimeOf(scenario)), 600_000),
   }))
 }
@@ -174,87 +172,90 @@ const RESTARTED_BROKERS = 9
  * If each restart waits for the ISRs, the cluster is whole again before the next one, so further brokers only repeat the
  * first. All 30 would take 40 simulated minutes in each run. Restarts that wait only for the port overlap, so all are run.
  */
-function brokersRestart({ scenario, workload }: Roles): Declared {
+function brokersRestart(roles: Roles): Declared {
+  const { scenario, workload } = roles
   const [all, brokers] = [scenario.world.nodes.length, Math.max(RESTARTED_BROKERS, workload.coordinator)]
   const isPart = workload.restartWaitsFor === 'ISR' && brokers < all
   return {
     title: 'The brokers restart',
     detail: `one by one${isPart ? `, the first ${brokers} of ${all}` : ''}`,
-    faults: [{ kind: 'rolling restart', ...(isPart && { brokers }) }],
+    faults: faultsOf(roles, 'brokers-restart', { fields: isPart ? { brokers } : {} }),
   }
 }
 
-const onlyIf = (isPossible: boolean, failure: Declared): Declared[] => (isPossible ? [failure] : [])
+/** Returns a failure that only a system with consumers has. */
+const ofConsumers =
+  (declare: (roles: Roles) => Declared) =>
+  (roles: Roles): Declared[] =>
+    hasConsumers(roles.scenario) ? [declare(roles)] : []
+
+function coordinatorCrashes(roles: Roles): Declared[] {
+  const node = roles.workload.coordinator - 1
+  if (!hasConsumers(roles.scenario) || node === roles.plainFirst[0].broker) return []
+  const faults = faultsOf(roles, 'coordinator-killed', { node })
+  return [{ title: 'The coordinator crashes', detail: 'kill -9', faults, abrupt: node, length: Infinity }]
+}
 
 /** By id, the failure on each kind of broker or zone. The list is empty if the system cannot have the failure. */
 const declared: { readonly [id: string]: (roles: Roles) => Declared[] } = {
-  'broker-crashes': ({ plainFirst }) =>
-    plainFirst.map(({ broker, name }) => ({
+  'broker-crashes': (roles) =>
+    roles.plainFirst.map(({ broker, name }) => ({
       title: 'A broker crashes',
       detail: `kill -9 of ${name}`,
       place: placeOf(broker),
-      faults: [{ kind: 'kill', node: broker }],
+      faults: faultsOf(roles, 'leader-killed', { node: broker }),
       abrupt: broker,
       length: Infinity,
     })),
-  'broker-pauses': ({ centralFirst }) =>
-    centralFirst.map(({ broker, name }) => ({
+  'broker-pauses': (roles) =>
+    roles.centralFirst.map(({ broker, name }) => ({
       title: 'A broker freezes',
       detail: name,
       place: placeOf(broker),
-      faults: [{ kind: 'pause', node: broker }],
+      faults: faultsOf(roles, 'leader-freezes', { node: broker }),
       length: 25_000,
     })),
-  'broker-drops-packets': ({ centralFirst }) =>
-    centralFirst.map(({ broker, name }) => ({
+  'broker-drops-packets': (roles) =>
+    roles.centralFirst.map(({ broker, name }) => ({
       title: 'A broker goes offline',
       detail: name,
       place: placeOf(broker),
-      faults: [{ kind: 'black hole', node: broker }],
+      faults: faultsOf(roles, 'leader-offline', { node: broker }),
       abrupt: broker,
       length: Infinity,
     })),
   'follower-stalls': followerStalls,
   'controller-crashes': controllerCrashes,
-  'coordinator-crashes': ({ scenario, workload, plainFirst }) =>
-    onlyIf(hasConsumers(scenario) && workload.coordinator - 1 !== plainFirst[0].broker, {
-      title: 'The coordinator crashes',
-      detail: 'kill -9',
-      faults: [{ kind: 'kill', node: workload.coordinator - 1 }],
-      abrupt: workload.coordinator - 1,
-      length: Infinity,
-    }),
+  'coordinator-crashes': coordinatorCrashes,
   'brokers-restart': (roles) => [brokersRestart(roles)],
-  'zone-killed': ofZone('A zone is killed', 'connections are reset', 'stop zone'),
-  'zone-drops-packets': ofZone('A zone goes offline', 'no packet gets an answer', 'cut zone'),
-  'consumer-crashes': ({ scenario, workload }) =>
-    onlyIf(hasConsumers(scenario), {
-      title: 'A consumer crashes',
-      detail: 'without leaving the group',
-      faults: [{ kind: 'crash' }],
-      length: workload.consumers > 1 ? Infinity : 30_000,
-    }),
-  'consumer-hangs': ({ scenario }) =>
-    onlyIf(hasConsumers(scenario), {
-      title: 'A consumer hangs',
-      detail: 'while it processes a batch',
-      faults: [{ kind: 'slow batch' }],
-      length: hangLengthOf(scenario),
-    }),
-  'consumers-deployed': ({ scenario }) =>
-    onlyIf(hasConsumers(scenario), {
-      title: 'The consumers restart',
-      detail: 'one by one',
-      faults: [{ kind: 'restart consumers' }],
-    }),
+  'zone-killed': ofZone('A zone is killed', 'connections are reset', 'zone-killed'),
+  'zone-drops-packets': ofZone('A zone goes offline', 'no packet gets an answer', 'zone-offline'),
+  'consumer-crashes': ofConsumers((roles) => ({
+    title: 'A consumer crashes',
+    detail: 'without leaving the group',
+    faults: faultsOf(roles, 'consumer-killed'),
+    length: roles.workload.consumers > 1 ? Infinity : 30_000,
+  })),
+  'consumer-hangs': ofConsumers((roles) => ({
+    title: 'A consumer hangs',
+    detail: 'while it processes a batch',
+    faults: faultsOf(roles, 'consumer-hangs'),
+    length: hangLengthOf(roles.scenario),
+  })),
+  'consumers-deployed': ofConsumers((roles) => ({
+    title: 'The consumers restart',
+    detail: 'one by one',
+    faults: faultsOf(roles, 'consumers-restart'),
+  })),
   [TWO_BROKERS]: twoBrokersFail,
-  [LEADER_ISOLATED]: ({ scenario, plainFirst }) => {
+  [LEADER_ISOLATED]: (roles) => {
+    const { scenario, plainFirst } = roles
     if (assignmentsIn(scenario, 0)[0].length === 1) return []
     return listLeaders(plainFirst).map(({ broker, name }) => ({
       title: 'A leader is isolated',
       detail: `${name}, which only the clients can reach`,
       place: placeOf(broker),
-      faults: [{ kind: 'isolate', node: broker }],
+      faults: faultsOf(roles, 'leader-isolated', { node: broker }),
       length: 60_000,
     }))
   },
@@ -299,8 +300,8 @@ export function failuresOf(scenario: Scenario, lengths: ReadonlyMap<string, numb
 /** Completes the faults of each version of a failure. All get the same number of faults. */
 function listTargets(roles: Roles, versions: readonly Declared[], length: number | undefined): FailureTarget[] {
   const endingLength = length && length < Infinity ? length : undefined
-  const common = { kind: '', node: 0, on: true, at: START_AT, ...(endingLength && { until: START_AT + endingLength }) }
-  const complete = (fault: Partial<Fault>): Fault => normalizeFault(labOf(roles.scenario), { ...common, ...fault })
+  const end = endingLength ? { until: START_AT + endingLength } : {}
+  const complete = (fault: Fault): Fault => normalizeFault(labOf(roles.scenario), { ...end, ...fault })
   const lags = versions.map(({ faults, abrupt }) => lagBefore(roles, faults.map(complete), abrupt))
 
   return versions.map((version, index) => {

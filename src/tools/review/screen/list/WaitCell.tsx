@@ -34,7 +34,7 @@ export function WaitCell({ review, id: measureId, scale: scaleMs, failure: today
 
   let outline: WaitBar | undefined
   if (changedByProposal) outline = findBar(today, measureId, scaleMs)
-  else if (showsEarlierWait(review, measureId, today, earlier)) outline = findBar(earlier, measureId, scaleMs)
+  else if (showsEarlierWait(measureId, today, earlier)) outline = findBar(earlier, measureId, scaleMs)
 
   const renderFigure = (result: FailureResult) => {
     const { text, tone } = buildReviewCell(review, result, measureId)
@@ -63,14 +63,9 @@ export function WaitCell({ review, id: measureId, scale: scaleMs, failure: today
 }
 
 /** The wait before the edit is outlined until the first new run is there, and again once it is known to differ. */
-function showsEarlierWait(
-  review: Review,
-  measureId: string,
-  today: FailureResult,
-  earlier: FailureResult | undefined,
-): boolean {
+function showsEarlierWait(measureId: string, today: FailureResult, earlier: FailureResult | undefined): boolean {
   if (today.runs === 0) return true
-  return canBeCompared(today) && differsIn(review, measureId, earlier, today)
+  return canBeCompared(today) && differsIn(measureId, earlier, today)
 }
 
 /**

@@ -7,12 +7,14 @@ import { type ReactNode, useId, useMemo, useRef, useState } from 'react'
 import { ownerOf } from '../../../../analysis/results/applied.ts'
 import { variantName } from '../../../../analysis/results/headline/variantNames.ts'
 import { CopyButton } from '../../../../app/controls/CopyButton.tsx'
+import { ProposalVerdict } from '../../../../app/results/ProposalVerdict.tsx'
 import { useAppState } from '../../../../app/state/state.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { reviewedVariantOf } from '../../failures.ts'
 import { applied, ownProposalOf, shownProposalOf } from '../../proposal.ts'
 import type { Review, VariantReview } from '../../types.ts'
 import { KeyButtons } from '../KeyButton.tsx'
+import { openRun } from '../openRun.ts'
 import { ChangeControl } from './ChangeControl.tsx'
 import { Effects } from './Effects.tsx'
 import { copiedTextOf, entriesOf, inputIn, type ProposedSetting, proposedStepsOf } from './entries.ts'
@@ -128,6 +130,9 @@ function Panel({ review, variant, index }: Props & { readonly index: number }) {
         </ul>
       )}
       {entries.length > 1 && !hasOwnEffects && <div className="proposal-effects together">{allEffects}</div>}
+      {changes?.comparison && (
+        <ProposalVerdict proposal={changes} isFinal={!variant.isTesting.changes} onOpen={openRun} />
+      )}
       {changes?.rejection && (
         <p className="complaint" role="alert">
           {changes.rejection}

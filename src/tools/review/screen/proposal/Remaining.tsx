@@ -1,4 +1,4 @@
-import type { Advice } from '../../../../analysis/results/analysis.ts'
+import type { ProposedChange } from '../../../../analysis/answer/proposal.ts'
 import { withNonBreakingSpaces } from '../../../../app/controls/RichTextView.tsx'
 import { edit } from '../../../../app/state/edits.ts'
 import { goToElement } from '../../../../app/state/panels.ts'
@@ -45,7 +45,7 @@ export function Remaining({ review, variant }: Props) {
 }
 
 /** Another design is another system, so this edits the system and not the proposal. */
-function DesignButton({ design, variant }: { readonly design: Advice; readonly variant: number }) {
+function DesignButton({ design, variant }: { readonly design: ProposedChange; readonly variant: number }) {
   const apply = (): void => {
     edit((system) => design.apply(system, variant))
     goToElement('result')

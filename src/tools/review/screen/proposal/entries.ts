@@ -1,19 +1,19 @@
 // The changes that the panel lists, and the lines to copy. Both follow from the values on screen, so they need no run.
 
 import { keyInForce } from '../../../../analysis/causes/changes.ts'
-import type { Advice } from '../../../../analysis/results/analysis.ts'
 import { appliedOf, type ValueChange } from '../../../../analysis/results/applied.ts'
 import type { Input } from '../../../../base/scenario/inputs/input.ts'
 import { inputOf, variableInputsOf } from '../../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { writeCopiedChanges } from '../../copiedChanges.ts'
 import type { Proposal } from '../../proposal.ts'
+import type { ReviewAdvice } from '../../types.ts'
 
 /** A setting in the panel. `step.to` is today's value if the proposal does not change it. */
 export type ProposedSetting = {
   readonly step: ValueChange
   readonly isProposed: boolean
-  readonly advice: Advice | undefined
+  readonly advice: ReviewAdvice | undefined
 }
 
 /** The input that checks a value against the other settings. The release has no such input. */
@@ -26,7 +26,7 @@ type Sources = {
   readonly proposed: Scenario
   readonly proposal: Proposal
   /** The result of the search, if the proposal is that. */
-  readonly advice: readonly Advice[]
+  readonly advice: readonly ReviewAdvice[]
 }
 
 /** The entries for these ids of inputs, in their order. */

@@ -67,7 +67,7 @@ const hasValues = ({ variants }: Review): boolean =>
 
 const focusOf = ({ view: { chosen }, draft }: AppState): Focus => ({
   failureId: chosen.row ?? chosen.draft?.row,
-  needsAllCauses: useExported.getState().system === draft.scenario,
+  causes: useExported.getState().system === draft.scenario ? 'all' : 'none',
 })
 
 /** Reviews the system, and again after each edit. Returns a function that ends this. */

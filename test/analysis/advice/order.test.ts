@@ -16,8 +16,7 @@ const change = fc
     ...rest,
     gain,
     settings: ids.map((id) => ({ id, to: 1 })),
-    statedGains: { outage: gain },
-    result: gain.toFixed(1),
+    gains: { outage: gain },
     lengthens: gain < 0,
   }))
 
@@ -28,8 +27,12 @@ const isPlain = ({ isDrastic, saves }) => !isDrastic && saves === 'none'
 const laws: { [name: string]: (ordered: RatedChange[], given: RatedChange[]) => boolean } = {
   'the first change lengthens the wait only to save records or to avoid a disruption': ([first]) =>
     !first?.lengthens || first.avoidsDisruption || first.saves !== 'none',
-  'a change that includes another has another result': (ordered) =>
-    pairsOf(ordered).every(([a, b]) => !(includes(a, b) || includes(b, a)) || a.result !== b.result),
+  'a change that includes another gains more': (ordered) =>
+    ordered.every((a) =>
+      ordered.every(
+        (b) => a === b || !includes(a, b) || a.gain > b.gain + SIMILAR_GAIN || (a.saves === 'all' && b.saves !== 'all'),
+      ),
+    ),
   'a change of the host or of a guarantee comes last': (ordered) =>
     pairsOf(ordered).every(([a, b]) => !a.isDrastic || b.isDrastic),
   'a change that saves all records comes first': (ordered) =>
