@@ -1,5 +1,6 @@
 // Tracks which event caused another, within a step and across steps.
 
+import { letterOf } from '../../base/core/text/letter.ts'
 import { NONE } from '../../base/core/trace/eventKinds.ts'
 import type { EventIndex } from '../../base/core/trace/trace.ts'
 import * as kind from './trace/events.ts'
@@ -47,11 +48,13 @@ export class CauseTracker {
 
   /** The causes of an event: `cause` in the same step and `armedBy` in an earlier one. -1 means none. */
   of(happened: PartitionEvent): { readonly cause: EventIndex; readonly armedBy: EventIndex } {
+    // That loss is not the effect of the last step, but of an earlier crash or truncation.
+    const removal = happened.rule === 'last-copy-lost' ? this.truncations.get(letterOf(happened.facts[0])) : undefined
     const near = (causeKinds[happened.kind] ?? [])
       .map((what) => this.lastEventByKind.get(what))
       .find((event) => event !== undefined)
     return {
-      cause: near ?? (this.firstEffectEvent < 0 ? this.stepEvent : this.firstEffectEvent),
+      cause: removal ?? near ?? (this.firstEffectEvent < 0 ? this.stepEvent : this.firstEffectEvent),
       armedBy: this.earlierCause(happened) ?? -1,
     }
   }

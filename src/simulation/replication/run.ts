@@ -10,6 +10,7 @@ import * as rule from '../../base/core/trace/rules.ts'
 import { type EventIndex, RUN_SUBJECT, type Subject, type Trace } from '../../base/core/trace/trace.ts'
 import { word } from '../../base/core/trace/words.ts'
 import { TraceWriter } from '../../base/core/trace/writer.ts'
+import { BROKERS } from './brokerSet.ts'
 import { CauseTracker } from './causes.ts'
 import * as step from './input/schedule.ts'
 import { type PartitionWorld, STEP_MS } from './input/world.ts'
@@ -76,6 +77,8 @@ class PartitionSimulation implements Simulation {
   /** Bit sets of the records that the last leader lacked: acknowledged ones, and ones that were only visible. */
   private lostAcked = 0
   private lostVisible = 0
+  /** By the id of a record: the broker that last had to remove it from its log. */
+  private readonly lastRemovers = new Map<number, number>()
   private isBlocked = false
   private isFull = false
   private stepsTaken = 0
@@ -96,7 +99,10 @@ class PartitionSimulation implements Simulation {
   }
 
   advance(entries: number): boolean {
-    for (let i = 0; i < entries && !this.isOver; i++) this.takeStep(this.world.steps[this.stepsTaken] as step.Step)
+    for (let i = 0; i < entries && !this.isOver; i++) {
+      this.takeStep(this.world.steps[this.stepsTaken] as step.Step)
+      if (this.stepsTaken === this.world.steps.length) this.emitFinalLosses()
+    }
     return this.isOver
   }
 
@@ -128,6 +134,7 @@ class PartitionSimulation implements Simulation {
     this.causes.begin(stepEvent)
     before.copy(s)
     partition.apply(s, taken)
+    this.noteRemovals()
     for (const happened of stepEvents(partition, before, taken, s))
       if (happened.kind !== kind.ACKED_LOST && happened.kind !== kind.VISIBLE_LOST) this.emit(happened)
     this.emitLosses()
@@ -165,6 +172,27 @@ class PartitionSimulation implements Simulation {
     )
     for (const value of happened.facts) this.writer.field(value)
     this.causes.record(happened, event)
+  }
+
+  private noteRemovals(): void {
+    for (const broker of BROKERS) {
+      const removed = recordIdSet(this.before.log[broker]) & ~recordIdSet(this.s.log[broker])
+      for (const id of idsIn(removed)) this.lastRemovers.set(id, broker)
+    }
+  }
+
+  /**
+   * A loss usually shows when a leader lacks a record. If the steps end without a running leader, a record that no log has is
+   * lost all the same, because whichever replica leads next will lack it.
+   */
+  private emitFinalLosses(): void {
+    const { s } = this
+    const kept = BROKERS.reduce((ids, broker) => ids | recordIdSet(s.log[broker]), 0)
+    const goneIds = idsIn(s.acked & ~kept & ~this.lostAcked)
+    for (const broker of BROKERS) {
+      const ids = goneIds.filter((id) => this.lastRemovers.get(id) === broker)
+      if (ids.length > 0) this.emit({ kind: kind.ACKED_LOST, rule: 'last-copy-lost', facts: [broker, ...ids] })
+    }
   }
 
   /** Emits events for newly lost records, and for lost records that the current leader has again. */

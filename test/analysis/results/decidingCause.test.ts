@@ -72,7 +72,7 @@ const acksTwo = latestScenario('follower-without-the-record')
 
 test.each([
   ['p; f C; f C; f B; c A; d A; f C', 'settings would allow a loss, and only the order of the steps prevents it'],
-  ['p; f C; f C', 'No new leader is elected'],
+  ['p; f C; f C', 'Neither happens in these steps'],
 ])('acks=2 does not get the credit in %s', (schedule, text) => {
   expect(causeIn({ ...acksTwo, ...withSchedule(schedule), measure: 'lost' })).toContain(text)
 })

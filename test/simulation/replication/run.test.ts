@@ -117,12 +117,16 @@ describe('for any schedule', () => {
     everywhere((trace, spec, schedule) => {
       const partition = new Partition(spec, true)
       const s = partition.initialState()
+      const inAnyLog = () => [0, 1, 2].reduce((ids, broker) => ids | recordIdSet(s.log[broker] as number), 0)
       let lost = 0
+      let written = 0
       for (const taken of stepsOf(schedule)) {
         if (impossibleReason(partition, s, taken) !== undefined) continue
         partition.apply(s, taken)
+        written |= inAnyLog()
         if (isLeaderUp(s)) lost = s.acked & ~recordIdSet(s.log[s.leader] as number)
       }
+      lost |= s.acked & written & ~inAnyLog()
       const { records } = partitionOutcomes(trace)
       expect(records.length).toBe(s.nextRecordId)
       expect(records.filter(({ acked }) => acked !== undefined).map(({ id }) => id)).toEqual(idsIn(s.acked))

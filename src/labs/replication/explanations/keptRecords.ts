@@ -113,7 +113,7 @@ export const recordSurvivesSeveralElections: PartitionEntry = (facts) => {
 export const leaderNeverChanges: PartitionEntry = ({ trace }) => {
   if (lastEventOfKind(trace, kind.ELECTED) >= 0) return undefined
   return {
-    text: 'A record is lost only when a replica that does not have it becomes the leader. No new leader is elected in these steps.',
+    text: 'A record is lost if no replica has it, or if a replica that does not have it becomes the leader. Neither happens in these steps.',
   }
 }
 
@@ -158,7 +158,7 @@ export const newLeaderIsDown: PartitionEntry = (facts) => {
   const event = lastEventOfKind(trace, kind.ELECTED)
   if (event < 0 || hasLeaderWithAllRecords(facts)) return undefined
   return {
-    text: `The new leader ${subjectAt(trace, event).name} lacks an acknowledged record, but is itself down. The record counts as lost only when a running leader lacks it.`,
+    text: `The new leader ${subjectAt(trace, event).name} lacks an acknowledged record, but is itself down. Another replica still has the record, so it counts as lost only when a running leader lacks it.`,
   }
 }
 

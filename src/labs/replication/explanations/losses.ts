@@ -5,7 +5,13 @@ import { letterOf } from '../../../base/core/text/letter.ts'
 import { causeOf, type EventIndex, eventsOfKind, fieldOf, ruleOf, subjectAt } from '../../../base/core/trace/trace.ts'
 import { REPLICAS } from '../../../simulation/replication/brokerSet.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
-import { effectiveRule, isUncleanElection, lastEventOfKind, wasFetchedBefore } from '../results/history.ts'
+import {
+  effectiveRule,
+  isLastCopyLoss,
+  isUncleanElection,
+  lastEventOfKind,
+  wasFetchedBefore,
+} from '../results/history.ts'
 import { isrBefore } from '../trace/isr.ts'
 import { ELR, LAG_MAX, MIN_ISR, type PartitionEntry, type PartitionFacts, UNCLEAN } from './facts.ts'
 
@@ -15,6 +21,19 @@ export const noLeaderReceivesRecord: PartitionEntry = ({ trace }) => {
   return {
     text: `With acks=0, the producer does not wait for a response. So it does not notice that no leader is running when it sends m${fieldOf(trace, event, 'record')}.`,
     suspects: ['acks'],
+  }
+}
+
+export const lastCopyIsLost: PartitionEntry = ({ trace, loss }) => {
+  if (!loss || !isLastCopyLoss(trace, loss.lostEvent)) return undefined
+  const { id, leader, removedBy } = loss
+  const removal =
+    removedBy === 'log-lost'
+      ? `Kafka does not flush each record to disk, so ${leader} loses m${id} in its crash.`
+      : `${leader} removes m${id} from its log.`
+  return {
+    text: `${removal} That was the last copy, so no election can bring it back.`,
+    suspects: ['acks', MIN_ISR],
   }
 }
 

@@ -20,6 +20,7 @@ import * as lost from './losses.ts'
 type LossEpisode = Episode & { readonly loss: Loss }
 
 const losses: readonly PartitionEntry[] = [
+  lost.lastCopyIsLost,
   lost.lastInSyncReplicaLosesRecord,
   lost.lastKnownLeaderLosesRecord,
   lost.crashLosesRecord,

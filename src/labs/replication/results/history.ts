@@ -31,6 +31,9 @@ const brokerAt = (trace: Trace, event: EventIndex): number | undefined => subjec
 export const isRemoval = (trace: Trace, event: EventIndex): boolean =>
   event >= 0 && [kind.LOG_CUT, kind.LOG_LOST].includes(kindOf(trace, event))
 
+/** Whether a loss has no election. Its field `leader` then names the broker that had the last copy. */
+export const isLastCopyLoss = (trace: Trace, loss: EventIndex): boolean => ruleOf(trace, loss).id === 'last-copy-lost'
+
 /**
  * The truncation or crash that removed a lost record from the new leader's log, or -1 if the leader never had one.
  * The trace links an election to the leader's latest truncation, which may have removed other records.

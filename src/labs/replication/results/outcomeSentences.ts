@@ -6,7 +6,7 @@ import { joinRichText, linkedNumber, type TextPiece } from '../../../base/core/t
 import { causeOf, type EventIndex, fieldOf, kindOf, restFieldsOf, type Trace } from '../../../base/core/trace/trace.ts'
 import * as kind from '../../../simulation/replication/trace/events.ts'
 import { formatRecordIds, itOrThem, recordsAre } from '../../../simulation/replication/trace/names.ts'
-import { effectiveRule, findRecordRemoval } from './history.ts'
+import { effectiveRule, findRecordRemoval, isLastCopyLoss } from './history.ts'
 import {
   ackedRecords,
   idsOf,
@@ -63,7 +63,9 @@ const elections: { readonly [rule: string]: string } = {
 function describeLossCause(trace: Trace, loss: number, ids: readonly number[]): Sentence[] {
   const leader = letterOf(fieldOf(trace, loss, 'leader'))
   const how = elections[effectiveRule(trace, causeOf(trace, loss)).id] ?? 'in a clean election'
-  const election = [`${leader} is elected without ${itOrThem(ids)} ${how}.`]
+  const election = isLastCopyLoss(trace, loss)
+    ? [`No replica has ${itOrThem(ids)} any more.`]
+    : [`${leader} is elected without ${itOrThem(ids)} ${how}.`]
   const removal = findRecordRemoval(trace, loss, ids)
   if (removal < 0) return [election]
   const removed = formatRecordIds(restFieldsOf(trace, removal).filter((id) => ids.includes(id)))

@@ -280,6 +280,10 @@ export const partitionRules = {
       'A follower cannot join the ISR until it has all records that the leader had at its election. Reaching the leader’s high watermark is not enough.',
     source: 'Partition.maybeExpandIsr, KAFKA-7128',
   },
+  'last-copy-lost': {
+    description: 'No replica has the record any more, so it is lost whichever replica becomes the leader.',
+    source: 'LogLoader.recoverLog',
+  },
 } as const satisfies Record<string, PartitionRule>
 
 export type PartitionRuleId = keyof typeof partitionRules

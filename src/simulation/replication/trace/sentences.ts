@@ -101,7 +101,7 @@ const describers = new Map<number, EventDescriber>([
   [
     kind.ACKED_LOST,
     ({ rule, facts: [leader, ...ids] }) => [
-      `The ${rule === 'sent-lost' ? 'sent' : 'acknowledged'} ${ids.length === 1 ? 'record' : 'records'} ${recordsAre(ids)} lost because the new leader ${letterOf(leader)} lacks ${itOrThem(ids)}.`,
+      `The ${rule === 'sent-lost' ? 'sent' : 'acknowledged'} ${ids.length === 1 ? 'record' : 'records'} ${recordsAre(ids)} lost because ${rule === 'last-copy-lost' ? 'no replica has' : `the new leader ${letterOf(leader)} lacks`} ${itOrThem(ids)}.`,
     ],
   ],
   [
