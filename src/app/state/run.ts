@@ -103,7 +103,7 @@ export const releaseWorker = (): WorkerPort | undefined => tracker.client?.relea
 /** Counts the edit and sends the scenario to the worker, unless it cannot run. */
 export function requestRun(reason: RunReason, restored?: ViewState): void {
   const { draft, edits } = appState()
-  if (isReview({ draft })) dropRun()
+  if (isReview(appState())) dropRun()
   if (cannotRun({ draft })) return skipRun()
   setAppState({ edits: edits + 1 })
   setRootData('asked', edits + 1)

@@ -2,20 +2,18 @@
 
 import { create } from 'zustand'
 import type { LabRoute, Route } from './route.ts'
-import { type AppState, appState, isReview, useAppState } from './state.ts'
-import { showsSides } from './sweepTab.ts'
+import { type AppState, appState, useAppState } from './state.ts'
 
 /** The last route of each screen that the user has visited, in the order of the visits. The last one is shown. */
 export const useVisits = create<{ readonly visits: readonly Route[] }>()(() => ({ visits: [{ screen: 'lab' }] }))
 
-const REVIEW: Route = { screen: 'review' }
-const CHOOSE: Route = { screen: 'choose' }
+const ROUTES = { review: { screen: 'review' }, choose: { screen: 'choose' } } as const
 
-/** The scenario itself says whether it is a review or a choice of a timeout, because Undo must bring those screens back. */
-function resolve(visited: Route, state: AppState): Route {
-  if (visited.screen !== 'lab' && visited.screen !== 'slides') return visited
-  if (isReview(state)) return REVIEW
-  return visited.screen === 'lab' && showsSides(state) ? CHOOSE : visited
+/** A visit to the scenario shows the screen that is stored with its view. Only a review cannot be presented. */
+function resolve(visited: Route, { view: { chosen } }: AppState): Route {
+  if (chosen.screen === 'lab') return visited
+  const showsScenario = visited.screen === 'lab' || (visited.screen === 'slides' && chosen.screen === 'review')
+  return showsScenario ? ROUTES[chosen.screen] : visited
 }
 
 const lastVisitIn = ({ visits }: { readonly visits: readonly Route[] }): Route => visits[visits.length - 1]

@@ -119,8 +119,8 @@ export type AppState = {
   readonly curveAxis: string | undefined
   /** Whether the Sweep tab has its first points. */
   readonly hasFirstCurve: boolean
-  /** The sweep's settings while the tab compares too short and too long values of a timeout. An edit copies them into the draft. False if the scenario has no such timeout. */
-  readonly shownSides: Required<Pick<Scenario, 'vary' | 'bothSides'>> | false | undefined
+  /** The sweep's settings while the tab compares too short and too long values of a timeout. An edit copies them into the draft. */
+  readonly shownSides: Required<Pick<Scenario, 'vary' | 'bothSides'>> | undefined
   readonly playing: boolean
   /** During playback: the time of the cursor in ms, with its fraction. */
   readonly playedTo: number
@@ -205,8 +205,5 @@ const NO_PROBLEMS: readonly Problem[] = []
 export const useDraftProblems = (): readonly Problem[] =>
   useAppState((state) => (cannotRun(state) ? draftProblemsOf(state.draft.scenario) : NO_PROBLEMS))
 
-/**
- * Whether the review takes the place of the lab. This is the only part of the view that a draft keeps, so that undo
- * returns to the screen on which the draft was made.
- */
-export const isReview = ({ draft }: Pick<AppState, 'draft'>): boolean => draft.scenario.view?.tab === 'review'
+/** Whether the review takes the place of the lab. */
+export const isReview = ({ view }: Pick<AppState, 'view'>): boolean => view.chosen.screen === 'review'

@@ -33,7 +33,8 @@ import { performInPool } from './analysis.ts'
 import { completeCurve, readCurveQuestion, resumeCurve } from './curve.ts'
 import { runCurrentScenario } from './run.ts'
 import { type AppState, appState, isDrag, type StoredRun, setAppState, useAppState } from './state.ts'
-import { showsSafeRange, withShownCurve } from './sweepTab.ts'
+import { showsSafeRange, showsSides, withShownCurve } from './sweepTab.ts'
+import { changeView } from './view/changeView.ts'
 
 type SweepState = {
   /** The result so far, of which at most one is defined. After an edit, it is the earlier one until the first runs are done. */
@@ -100,7 +101,7 @@ function bringsOwnAxis(state: AppState, previous: AppState): boolean {
 function needsRestart(state: AppState, previous: AppState): boolean {
   // Some work is put off during a drag, so its start and its end both matter.
   if (isDrag(state.gesture) !== isDrag(previous.gesture)) return true
-  if (state.view.chosen.isChoosing !== previous.view.chosen.isChoosing) return true
+  if (state.view.chosen.screen !== previous.view.chosen.screen) return true
   const hasNewRun = state.run !== previous.run
   // A sweep needs the page's own run only to suggest a missing input, range or requirement.
   if (showsSafeRange(state)) return hasNewRun && isIncomplete(withShownCurve(state))
@@ -124,18 +125,19 @@ async function computeResult(signal: AbortSignal): Promise<void> {
 
   const shownSides = chooseSidesToShow(appState())
   if (!isEqual(shownSides, appState().shownSides)) setAppState({ shownSides })
+  // A scenario without such a timeout gets the Sweep tab, which starts this work again.
+  if (!shownSides && showsSides(appState())) return changeView({ screen: 'lab' })
   const state = appState()
   return showsSafeRange(state) ? computeSweep(state, signal) : computeCurve(state, signal)
 }
 
-/** Returns the settings of Choose a timeout. They are undefined on another screen, and false if the scenario has no such timeout. */
+/** Returns the settings of Choose a timeout. They are undefined on another screen, and if the scenario has no such timeout. */
 function chooseSidesToShow(state: AppState): AppState['shownSides'] {
   const { scenario } = state.draft
-  if (!state.view.chosen.isChoosing) return undefined
-  if (!scenario.bothSides || !asksBothSides(scenario)) return false
+  if (!showsSides(state) || !scenario.bothSides || !asksBothSides(scenario)) return undefined
   // This adds the variant to draw. It returns undefined if no variant has this input as a timeout with two sides.
   const bothSides = withShownVariant(scenario, scenario.bothSides)
-  if (!bothSides) return false
+  if (!bothSides) return undefined
   return { bothSides, vary: [scenario.vary?.[0] ?? settingIdOf(bothSides.timeout)] }
 }
 

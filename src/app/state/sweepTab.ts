@@ -23,8 +23,7 @@ export function showsSafeRange(state: Pick<AppState, 'view'> & Partial<AppState>
 export const useShowsSafeRange = (): boolean => useAppState(showsSafeRange)
 
 /** Returns whether the page shows the screen for both sides of a timeout. */
-export const showsSides = (state: AppState): boolean =>
-  isSweepTab(state) && state.view.chosen.isChoosing && state.shownSides !== false
+export const showsSides = ({ view }: Pick<AppState, 'view'>): boolean => view.chosen.screen === 'choose'
 
 export const useShowsSides = (): boolean => useAppState(showsSides)
 
@@ -53,11 +52,11 @@ export function withShownCurve(state: AppState): Scenario {
   if (shownSides) return { ...scenario, ...shownSides }
   // An address with this tab and `bothSides` would open Choose a timeout.
   const { bothSides: _, ...withoutSides } = scenario
-  const swept = state.view.chosen.isChoosing ? scenario : withoutSides
+  const swept = showsSides(state) ? scenario : withoutSides
   if (showsSafeRange(state) || curveAxis === undefined) return swept
   const furtherAxes = scenario.vary?.slice(1) ?? []
   return { ...swept, vary: [curveAxis, ...furtherAxes] }
 }
 
 /** Returns the settings of Choose a timeout, once they are known. */
-export const shownSidesIn = ({ shownSides }: AppState) => shownSides || undefined
+export const shownSidesIn = ({ shownSides }: AppState) => shownSides

@@ -80,6 +80,8 @@ export function returnTo(step: UndoStep, history: Pick<AppState, 'past' | 'futur
       drawnRun: step.view.chosen.drawnRun,
       situation: step.view.chosen.situation,
       palesFuture: false,
+      // An edit can have left Choose a timeout, as another release does that lacks the timeout.
+      ...(step.view.chosen.screen === 'choose' && { screen: 'choose', tab: 'sweep' }),
     }),
     ...(isOther && { openings: openings + 1, playing: false }),
   })

@@ -9,10 +9,10 @@ afterEach(() => {
   setAppState(initialAppState, true)
 })
 
-function stateWith(tab: string, scenarioChanges: object, { isChoosing = false, ...stateChanges }) {
+function stateWith(tab: string, scenarioChanges: object, { screen = 'lab', ...stateChanges }) {
   const { view } = initialAppState
   const draft = { scenario: { ...firstRevision.scenario, ...scenarioChanges }, invalidInputs: {} }
-  return { ...initialAppState, draft, view: { ...view, chosen: { ...view.chosen, tab, isChoosing } }, ...stateChanges }
+  return { ...initialAppState, draft, view: { ...view, chosen: { ...view.chosen, tab, screen } }, ...stateChanges }
 }
 
 const sides = { bothSides: 'request.timeout.ms' }
@@ -22,23 +22,16 @@ const [first, second, shown] = ['retries', 'linger.ms', 'max.block.ms'].map((inp
 test.each([
   ['another tab shows no sides', 'timeline', healthy, {}, [false, false]],
   ['a plain sweep shows no sides', 'sweep', {}, {}, [false, false]],
-  ['a choice shows the sides before the sweep starts', 'sweep', sides, { isChoosing: true }, [true, false]],
+  ['a choice shows the sides before the sweep starts', 'sweep', sides, { screen: 'choose' }, [true, false]],
   ['a stored key does not count once the user has chosen the tab', 'sweep', sides, {}, [false, false]],
-  [
-    'a choice without such a timeout has a curve',
-    'sweep',
-    sides,
-    { isChoosing: true, shownSides: false },
-    [false, false],
-  ],
   [
     'shown sides stay after the first curve',
     'sweep',
     {},
-    { isChoosing: true, hasFirstCurve: true, shownSides: sides },
+    { screen: 'choose', hasFirstCurve: true, shownSides: sides },
     [true, false],
   ],
-  ['a healthy system shows only its sides', 'sweep', healthy, { isChoosing: true }, [true, true]],
+  ['a healthy system shows only its sides', 'sweep', healthy, { screen: 'choose' }, [true, true]],
 ])('%s', (_, tab, scenario, state, expected) => {
   setAppState(stateWith(tab, scenario, state), true)
   expect(renderHook(() => [useShowsSides(), useShowsOnlySides()]).result.current).toEqual(expected)

@@ -223,9 +223,14 @@ export function readStoredView(scenario: Scenario, opening: number): ViewState {
     compared: pair && [Math.min(...pair), Math.max(...pair)],
     ...readUnfoldedLanes(view),
     realRun: showsRealRun(scenario),
-    isChoosing: tab === 'sweep' && scenario.bothSides !== undefined,
+    screen: readScreen(scenario),
     tab: tab === 'review' ? undefined : tab,
   })
+}
+
+function readScreen({ view, bothSides }: Scenario): ChosenView['screen'] {
+  if (view?.tab === 'review') return 'review'
+  return view?.tab === 'sweep' && bothSides ? 'choose' : 'lab'
 }
 
 /** Shows a scenario's view with some `overrides`, without a step of Undo. Returns the scenario for the draft. */
@@ -237,10 +242,8 @@ export function applyView(scenario: Scenario, overrides: ViewChange = {}): Scena
   return withoutView(scenario)
 }
 
-/** Returns a scenario as it is stored for editing: without its view, except for the tab that says that it is a review. */
-export function withoutView(scenario: Scenario): Scenario {
-  return withView(scenario, scenario.view?.tab === 'review' ? { tab: 'review' } : undefined)
-}
+/** Returns a scenario as it is stored for editing. */
+export const withoutView = (scenario: Scenario): Scenario => withView(scenario, undefined)
 
 function withView({ view: _, ...scenario }: Scenario, view: View | undefined): Scenario {
   return view === undefined ? scenario : { ...scenario, view }

@@ -65,8 +65,11 @@ export type ChosenView = {
   /** The name of the node or lane that the user selected. The state machine is its own. */
   readonly node: string | undefined
   readonly hideRoutine: boolean
-  /** The scenario was opened under Choose a timeout, which takes the place of the Sweep tab until the user chooses a tab. */
-  readonly isChoosing: boolean
+  /**
+   * The screen that shows the scenario. It is set when the scenario is opened, and Undo brings it back. Choose a timeout
+   * takes the place of the Sweep tab until the user chooses a tab.
+   */
+  readonly screen: 'lab' | 'review' | 'choose'
 }
 
 /** What the page has decided, or remembers for itself. */
@@ -135,7 +138,7 @@ export const initialView: ViewState = {
     draft: undefined,
     node: undefined,
     hideRoutine: false,
-    isChoosing: false,
+    screen: 'lab',
   },
   fitted: {
     opening: 0,

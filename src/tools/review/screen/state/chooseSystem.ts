@@ -63,7 +63,7 @@ function findNewScenario(): Scenario | undefined {
   // The draft holds the scenario that is being edited. There is none yet if the page starts at the address of the
   // review.
   const { draft }: Partial<AppState> = appState()
-  if (!draft || isReview({ draft })) return undefined
+  if (!draft || isReview(appState())) return undefined
   const { scenario } = draft
   const canBeReviewed = partOf(scenario.lab, 'review')
   if (!canBeReviewed || knownLinks.has(linkWithoutView(scenario))) return undefined
