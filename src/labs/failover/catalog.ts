@@ -10,6 +10,8 @@ import { trialInputOf } from './scenario/trialInput.ts'
 import { failoverOf } from './scenario/types.ts'
 
 const DELAY_STARTS_AT = 5000
+/** The group has formed by then. A consumer that fails earlier has no partitions, so nobody would miss it. */
+const ON_CONSUMER: SituationParameters = { at: 10_000, node: 0 }
 /** A larger cluster restarts only this many brokers, because further ones only repeat the first. */
 const MAX_RESTARTED_BROKERS = 9
 /** The followers are down for twice the replica lag time, so that they leave the ISR, but no longer than this. */
@@ -250,18 +252,18 @@ function listControllerEntries({ system, failure }: Roles): CatalogEntry[] {
   return [activeKilled, twoKilled]
 }
 
-const listConsumerEntries = ({ system, failure, delay }: Roles): CatalogEntry[] => [
+const listConsumerEntries = ({ system }: Roles): CatalogEntry[] => [
   {
     id: 'consumer-killed',
     describe: () => 'If a consumer is killed',
-    usual: { ...failure, node: 0 },
+    usual: ON_CONSUMER,
     worldFor: oneFault('crash'),
     tests: GROUP_KEYS,
   },
   {
     id: 'consumer-freezes',
     describe: (length) => `If a consumer freezes for ${length}`,
-    usual: { ...delay(30_000), node: 0 },
+    usual: { ...ON_CONSUMER, lengthMs: 30_000 },
     worldFor: oneFault('pause consumer'),
     guards: ['session.timeout.ms', 'group.consumer.session.timeout.ms'],
     needsChange: true,
@@ -269,7 +271,7 @@ const listConsumerEntries = ({ system, failure, delay }: Roles): CatalogEntry[] 
   {
     id: 'consumer-closes',
     describe: () => 'If a consumer closes',
-    usual: { ...failure, node: 0 },
+    usual: ON_CONSUMER,
     worldFor: oneFault('close'),
     tests: ['group.instance.id'],
     needsChange: true,
@@ -277,14 +279,14 @@ const listConsumerEntries = ({ system, failure, delay }: Roles): CatalogEntry[] 
   {
     id: 'slow-batch',
     describe: (length) => `If a batch takes ${length}`,
-    usual: { ...delay(60_000), node: 0 },
+    usual: { ...ON_CONSUMER, lengthMs: 60_000 },
     worldFor: oneFault('slow batch'),
     guards: ['max.poll.interval.ms'],
   },
   {
     id: 'consumer-hangs',
     describe: () => 'If a consumer hangs for good',
-    usual: { ...failure, node: 0 },
+    usual: ON_CONSUMER,
     worldFor: oneFault('slow batch'),
     tests: ['max.poll.interval.ms'],
     needsChange: true,
@@ -292,7 +294,7 @@ const listConsumerEntries = ({ system, failure, delay }: Roles): CatalogEntry[] 
   {
     id: 'coordinator-killed',
     describe: () => 'If the coordinator is killed',
-    usual: { ...failure, node: failoverOf(system).coordinator - 1 },
+    usual: { ...ON_CONSUMER, node: failoverOf(system).coordinator - 1 },
     worldFor: oneFault('kill'),
     tests: GROUP_KEYS,
     needsChange: true,
@@ -300,7 +302,7 @@ const listConsumerEntries = ({ system, failure, delay }: Roles): CatalogEntry[] 
   {
     id: 'consumers-restart',
     describe: () => 'If the consumers restart one by one',
-    usual: { ...failure, node: 0 },
+    usual: ON_CONSUMER,
     worldFor: oneFault('restart consumers'),
     tests: GROUP_KEYS,
     needsChange: true,

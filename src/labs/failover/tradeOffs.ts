@@ -34,7 +34,10 @@ export function tradeOffs(system: Scenario): TradeOff[] {
     words: brokerSessionWords,
   }
   const pause = brokerPause(at, withBusyProducer(system))
-  const frozenLeader = usualFailure(faultOfEntry(system, 'leader-freezes'), 'outage', [...SILENT_FAULTS, 'cut zone'])
+  const frozenLeader = usualFailure(faultOfEntry(system, 'leader-freezes', { at }), 'outage', [
+    ...SILENT_FAULTS,
+    'cut zone',
+  ])
   const request: TradeOff = {
     timer: 'request',
     failure: { ...frozenLeader, world: { ...frozenLeader.world, ...withBusyProducer(system) }, hasRareRace: true },

@@ -16,6 +16,7 @@ import { sidesChartContentOf } from '../../../src/drawing/chart/sides/content.ts
 import { drawSidesChart } from '../../../src/drawing/chart/sides/sidesChart.ts'
 import { palettes } from '../../../src/drawing/svg/palette.ts'
 import { textWidth } from '../../../src/drawing/svg/text.ts'
+import { parse } from '../../../src/entry/library/index.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import '../../support/labParts.ts'
 
@@ -178,6 +179,18 @@ test('a chosen variant keeps the range of values and the further requirements', 
   const asked = { vary: [`${SETUP}=1000..9000`], requirements: ['attempts <= 9'] }
   const scenario = { ...example('offline.1'), ...asked, bothSides: { timeout: SETUP, variant: 1 } }
   expect(readSweepQuestion(partOf('client', 'model'), scenario).scenario).toMatchObject(asked)
+})
+
+test('a click on the shortest safe value opens the run that fails with the next shorter one', () => {
+  const world = { nodes: 2, workload: { partitions: 2, recordEvery: 1000 } }
+  const group = parse({ lab: 'groups', until: 'auto', world, variants: [{ kafka: '4.4' }] })
+  const sweep = swept({ ...group, bothSides: { timeout: 'session.timeout.ms', limit: 30_000, delay: 8000 } })
+  const [answer] = sidesAnswersOf(sweep)
+  const { values } = sidesChartContentOf(sweep, answer)
+  const index = values.findIndex(({ target }) => target?.zone?.kind === 'safe')
+  const [failing, closest] = [index - 1, index].map((each) => values[each].target.run())
+  expect([closest.seed, closest.world.faults]).toEqual([failing.seed, failing.world.faults])
+  expect(Object.values(closest.variants[0].config)[0]['session.timeout.ms']).toBe(values[index].at)
 })
 
 test('a real answer: a click opens the deciding run, a huge wait flattens nothing, and the image has the whole answer', () => {

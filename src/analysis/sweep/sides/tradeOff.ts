@@ -109,9 +109,8 @@ export const temporaryFaults =
 export const onAllNodes = ({ world }: Scenario, kind: string, at: number): Fault[] =>
   world.nodes.map((_, node) => ({ kind, node, at, on: true }))
 
-/** Returns the first fault of an entry of the lab's catalog, without an end. It starts when the catalog's main failure does. */
+/** Returns the first fault of an entry of the lab's catalog, without an end. */
 export function faultOfEntry(system: Scenario, id: string, own: Partial<SituationParameters> = {}): Fault {
   const catalog = partOf(system.lab, 'model').catalog?.(system)
-  const at = catalog?.entries[0].usual.at ?? 0
-  return worldOfEntry(catalog, id, { at, lengthMs: undefined, ...own }).faults[0]
+  return worldOfEntry(catalog, id, { lengthMs: undefined, ...own }).faults[0]
 }

@@ -1,5 +1,6 @@
 // What the chart of a timeout shows, as plain data. It is taken from the answer, and sidesChart.ts draws it. Times are in ms.
 
+import { withPosition } from '../../../analysis/sweep/axis.ts'
 import type { Span } from '../../../analysis/sweep/findRanges.ts'
 import type { SweepQuestion } from '../../../analysis/sweep/question.ts'
 import { formatTestedTime } from '../../../analysis/sweep/rangeWords.ts'
@@ -11,7 +12,7 @@ import { DELAY, FAILURE } from '../../../analysis/sweep/sides/sides.ts'
 import { describeHarm, failureClauseOf } from '../../../analysis/sweep/sides/situationWords.ts'
 import type { Sides } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Sweep, TestedValue } from '../../../analysis/sweep/sweep.ts'
-import { statusOfTally } from '../../../analysis/trials/tally.ts'
+import { statusOfTally, type TestedRun } from '../../../analysis/trials/tally.ts'
 import { assert } from '../../../base/core/assert.ts'
 import { formatResultDuration } from '../../../base/core/text/duration.ts'
 import { capitalize } from '../../../base/core/text/grammar.ts'
@@ -52,10 +53,10 @@ export function sidesChartContentOf(sweep: Sweep, answer: SidesAnswer, ownValue 
   assert(sides !== undefined, 'the sweep is not about both sides of a timeout')
   const [{ from, to }] = axes
   const axis = { from: from <= NEAR_ZERO * to ? 0 : from, to }
-  const values = answer.variant.values.map((value) => ({
+  const values = answer.variant.values.map((value, index, all) => ({
     at: value.at,
     wait: waitOf(value),
-    target: targetOf(question, sides, answer.zones, value),
+    target: targetOf(question, sides, answer.zones, value, all[index - 1]),
   }))
   const ownWait = isComplete ? values.find(({ at }) => at === ownValue)?.wait : undefined
   const figure = ownWait && !ownWait.isEndless ? formatLongestWait(ownWait.worst, sides.limit) : undefined
@@ -99,6 +100,7 @@ function targetOf(
   sides: Sides,
   zones: readonly Zone[],
   value: TestedValue,
+  previous: TestedValue | undefined,
 ): ValueTarget | undefined {
   const { at, rejection, tallies } = value
   const around = zones.filter(({ from, to }) => from <= at && at <= to)
@@ -114,8 +116,23 @@ function targetOf(
   return {
     zone,
     describe: () => describeDecidingRun(question, sides, value, deciding),
-    run: () => scenarioOfRun(question, deciding, tallies[deciding].worst, [at]),
+    run: () => {
+      const closest = isLowerEnd && failing === undefined ? findClosestCall(question, at, previous) : undefined
+      return scenarioOfRun(question, deciding, closest ?? tallies[deciding].worst, [at])
+    },
   }
+}
+
+/** No run of a safe value has any harm, so they all tie. The one that fails with the next shorter value has the least time left. */
+function findClosestCall(
+  { axes: [axis] }: SweepQuestion,
+  at: number,
+  previous: TestedValue | undefined,
+): TestedRun | undefined {
+  const tally = previous?.tallies.at(DELAY)
+  if (!tally || statusOfTally(tally) !== 'fails') return undefined
+  const moved = withPosition(tally.worst.scenario(), axis, at)
+  return 'value' in moved ? { ...tally.worst, scenario: () => moved.value } : undefined
 }
 
 /** A value at the edge of two zones belongs to the safe one, or else to the upper one. */

@@ -17,9 +17,9 @@ export function consumerTradeOffs(
   { cut, removals, fields = {} }: Names,
   joins: readonly string[] = [],
 ): TradeOff[] {
-  const [crash, hang, freeze] = ['consumer-killed', 'consumer-hangs', 'consumer-freezes'].map((id) =>
-    faultOfEntry(system, id, { fields }),
-  )
+  const crash = faultOfEntry(system, 'consumer-killed', { fields })
+  const hang = faultOfEntry(system, 'consumer-hangs', { fields })
+  const freeze = faultOfEntry(system, 'consumer-freezes', { fields, at: crash.at })
   const pause = freeze.kind
   return [
     {
