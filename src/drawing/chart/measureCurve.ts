@@ -213,15 +213,13 @@ function drawLine(
   const lines = question.axis.list
     ? dots.map(([x, y]) => linePath(x - HALF_BAR, y, x + HALF_BAR, y))
     : pieces.map((piece) => `M${through(piece)}`)
-  const bars = question.axis.list
-    ? dots.map(([x, top]) => boxPath({ x: x - HALF_BAR, y: top, width: 2 * HALF_BAR, height: y(0) - top }))
-    : []
+  const halfRange = question.axis.list ? HALF_BAR : HALF_RANGE
   const spreads = placed.map(({ result, place: [left] }) =>
     result?.band && !result.isEndless ? { left, low: y(result.band[0]), high: y(result.band[1]) } : undefined,
   )
   const bands = join(spreads).map((piece) => {
     const [{ left, low, high }] = piece
-    if (piece.length === 1) return boxPath({ x: left - HALF_RANGE, y: high, width: 2 * HALF_RANGE, height: low - high })
+    if (piece.length === 1) return boxPath({ x: left - halfRange, y: high, width: 2 * halfRange, height: low - high })
     const upper = piece.map((each) => [each.left, each.high] as const)
     const lower = piece.map((each) => [each.left, each.low] as const)
     return `M${through([...upper, ...lower.reverse()])}z`
@@ -229,7 +227,7 @@ function drawLine(
   const harmed = where(({ harms }) => harms.length > 0)
   const look = { stroke: palette[name], 'stroke-width': 2, 'stroke-dasharray': dashes, 'stroke-linejoin': 'round' }
   return [
-    path(`bars ${line}`, [...bars, ...bands].join(''), bandLook(palette[name])),
+    path(`bars ${line}`, bands.join(''), bandLook(palette[name])),
     path(`line ${line}`, lines.join(''), look),
     path(
       `dots ${line}`,
