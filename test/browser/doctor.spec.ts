@@ -156,13 +156,13 @@ test('a guessed section becomes known with one click', async ({ page }) => {
   await expect(answer(page)).toHaveText(/^Kafka.[\d.]+ rejects/)
 })
 
-test('what “Copy the fix” copies takes the place of the line in a Spring file', async ({ page }) => {
+test('what “Copy the fix” copies is a Spring file with the keys above its line', async ({ page }) => {
   const withLine = (line) =>
     `spring:\n  kafka:\n    consumer:\n      properties:\n        session.timeout.ms: 9000\n${line}`
   await openLab(page, 'check')
   await textBox(page).fill(withLine('        heartbeat.interval.ms: 9000'))
   const fix = await copied(page, 'Copy the fix')
-  expect(fix).toMatch(/^ {8}heartbeat\.interval\.ms: \d+$/)
-  await textBox(page).fill(withLine(fix))
+  expect(fix).toMatch(/^spring:\n {2}kafka:\n {4}consumer:\n {6}properties:\n {8}heartbeat\.interval\.ms: \d+$/)
+  await textBox(page).fill(fix)
   await expect(page.locator('.doctor-result')).toContainText(/heartbeat\.interval\.ms=\d+accepted/)
 })

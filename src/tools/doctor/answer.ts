@@ -10,13 +10,25 @@
 import { isForLibrdkafka, releaseOfSection } from '../../analysis/configFiles/types.ts'
 import type { Headline } from '../../analysis/results/result.ts'
 import { formatCount, formatList } from '../../base/core/text/grammar.ts'
-import type { FindingSeverity } from './check.ts'
+import { type FindingSeverity, isAtLeast } from './check.ts'
 import { describeSimulatedVersion } from './contextLines.ts'
 import { countFindings, givenConfigOf, isUnqualified, subjectOf } from './headline.ts'
 import { findHarmInReview, type Report, type SectionReport, type SettingLine } from './report.ts'
 
 const CHECKED_STATUSES = ['accepted', 'adjusted', 'rejected'] as const
 const OTHER_STATUSES = ['unknown', 'ignored', 'not checked'] as const
+
+/** Returns the headline about all sections, if others than the shown one have findings. */
+export function writeFileAnswer(shown: SectionReport, { sections, complete }: Report): Headline | undefined {
+  const withFindings = sections.filter(({ findings }) => countFindings(findings))
+  if (!complete || withFindings.every((section) => section === shown)) return undefined
+  const findings = withFindings.flatMap((section) => section.findings)
+  const hasRisk = findings.some(({ severity }) => isAtLeast(severity, 'risky'))
+  const counts = { text: countFindings(findings) ?? '', tone: hasRisk ? 'bad' : 'setting' } as const
+  const place =
+    withFindings.length > 1 ? formatCount(withFindings.length, 'component') : `“${withFindings[0].section.title}”`
+  return { sentence: ['This text has ', counts, ` in ${place}`] }
+}
 
 /** Returns the headline of a section in the page. */
 export function writeSectionAnswer(sectionReport: SectionReport, report: Report): Headline {

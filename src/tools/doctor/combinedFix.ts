@@ -6,7 +6,7 @@
 
 import type { ConfigInput, Section } from '../../analysis/configFiles/types.ts'
 import { isEqual } from '../../base/core/isEqual.ts'
-import { formatCount } from '../../base/core/text/grammar.ts'
+import { formatCount, formatList } from '../../base/core/text/grammar.ts'
 import type { Verdict } from '../../base/kafka/verdicts/types.ts'
 import { type CheckTexts, type FindingSeverity, isAtLeast, type SettingChange } from './check.ts'
 import { bySeverity } from './findings.ts'
@@ -45,6 +45,8 @@ type Selection = {
   /** Undefined if no fix was accepted. */
   readonly applied: AppliedFixes | undefined
   readonly objections: ReadonlyMap<ReportedFinding, Objection>
+  /** The fixes whose findings the accepted ones resolve too. */
+  readonly needless?: readonly Offer[]
 }
 
 /**
@@ -54,12 +56,17 @@ type Selection = {
 export async function withCombinedFix(report: Report, recheck: Recheck): Promise<Report> {
   const offers = collectOffers(report)
   if (offers.length === 0) return report
-  const { accepted, applied, objections } = await selectFixes(report, offers, recheck)
+  const { accepted, applied, objections, needless = [] } = await selectFixes(report, offers, recheck)
   const sections = report.sections.map((sectionReport) => withObjections(sectionReport, objections))
   if (!applied) return { ...report, sections }
   const finished = await finishFixes(report, accepted, applied, recheck)
-  const says = describeRecheck(report, finished.reportAfter, countSeparateFixes(sections, accepted))
-  return { ...report, sections, fix: { diff: finished.diff, says } }
+  const sentences = [
+    describeRecheck(report, finished.reportAfter, countSeparateFixes(sections, [...accepted, ...needless])),
+    needless.length > 0 &&
+      `With these changes, ${nameFindings(needless.map(({ finding }) => finding))} ${needless.length > 1 ? 'need no fixes of their own' : 'needs no fix of its own'}.`,
+    finished !== applied && 'The diff goes beyond the fixes above, because the changed file needed a further one.',
+  ]
+  return { ...report, sections, fix: { diff: finished.diff, says: sentences.filter(Boolean).join(' ') } }
 }
 
 /** Adds the fixes that the changed file still needs. For example, a corrected unit can turn out to be too short. */
@@ -133,13 +140,8 @@ function listProfileKeys({ entries }: Section): string[] {
 /** Tries all fixes at once. If that fails, it adds one at a time, and keeps those that work with the earlier ones. */
 async function selectFixes(report: Report, offers: readonly Offer[], recheck: Recheck): Promise<Selection> {
   const objections = new Map<ReportedFinding, Objection>()
-  // The repair of a rejection can be needless if another fix changes one of its settings, as a removal does.
-  const needed = offers.filter((offer) => !mayBeNeedless(offer, offers))
-  if (needed.length < offers.length) {
-    const withoutRepairs = await tryFixes(report, needed, recheck)
-    const isAccepted = withoutRepairs.kind === 'applied' && listRejections(withoutRepairs.reportAfter).length === 0
-    if (isAccepted) return { accepted: needed, applied: withoutRepairs, objections }
-  }
+  const smallest = await dropNeedlessFixes(report, offers, recheck)
+  if (smallest) return { ...smallest, objections }
   const allAtOnce = await tryFixes(report, offers, recheck)
   if (allAtOnce.kind === 'applied') return { accepted: offers, applied: allAtOnce, objections }
 
@@ -157,10 +159,41 @@ async function selectFixes(report: Report, offers: readonly Offer[], recheck: Re
   return { accepted, applied, objections }
 }
 
-function mayBeNeedless({ repairsRejection, section, finding }: Offer, offers: readonly Offer[]): boolean {
-  if (!repairsRejection) return false
-  const otherFixes = offers.filter((other) => !other.repairsRejection)
-  return listChangesIn(section, otherFixes).some(({ key }) => finding.keys.includes(key))
+/**
+ * A fix can be needless if another one changes a setting of its finding. For example, a longer session also leaves room for
+ * the heartbeats. Returns the fixes without those, or undefined if all are needed.
+ */
+async function dropNeedlessFixes(
+  report: Report,
+  offers: readonly Offer[],
+  recheck: Recheck,
+): Promise<Omit<Selection, 'objections'> | undefined> {
+  let accepted = offers
+  let applied: AppliedFixes | undefined
+  for (const offer of offers) {
+    const others = accepted.filter((other) => other !== offer)
+    if (!mayBeNeedless(offer, others)) continue
+    const outcome = await tryFixes(report, others, recheck)
+    if (outcome.kind !== 'applied' || stillHasFinding(outcome.reportAfter, offer)) continue
+    accepted = others
+    applied = outcome
+  }
+  return applied && { accepted, applied, needless: offers.filter((offer) => !accepted.includes(offer)) }
+}
+
+function mayBeNeedless({ repairsRejection, section, finding, changes }: Offer, others: readonly Offer[]): boolean {
+  const otherChanges = listChangesIn(
+    section,
+    others.filter((other) => !other.repairsRejection),
+  )
+  const isRepeated = changes.every((change) => otherChanges.some((other) => isEqual(other, change)))
+  if (isRepeated && !repairsRejection) return false
+  return otherChanges.some(({ key }) => finding.keys.includes(key))
+}
+
+function stillHasFinding(reportAfter: Report, { repairsRejection, finding, section }: Offer): boolean {
+  if (repairsRejection) return listRejections(reportAfter).length > 0
+  return listProblems(reportAfter).some(({ id, component }) => id === finding.id && component === section.component)
 }
 
 /** Applies fixes to the text, and checks the changed text. */
@@ -285,18 +318,27 @@ function countSeparateFixes(sections: readonly SectionReport[], accepted: readon
   return offeredCount - accepted.length
 }
 
+const nameFindings = (findings: readonly ReportedFinding[]): string =>
+  formatList([...new Set(findings.map(({ title }) => `“${title}”`))])
+
 function describeRecheck(before: Report, reportAfter: Report, separateFixes: number): string {
-  const remainingFindings = countFindings(listProblems(withoutRepeats(reportAfter)))
+  const remaining = listProblems(withoutRepeats(reportAfter))
+  const remainingFindings = countFindings(remaining)
   // The review simulates a system with the file's settings, and has a failure for each situation that it tests.
   const failingCount = reportAfter.review?.failing.length ?? 0
   const sentences = ['We applied the diff to a copy of the file, and checked it again.']
   const failsToStart = reportAfter.sections.some(({ section }) => section.lacksControllerListener)
   if (failsToStart) sentences.push('The server still does not start until you add KAFKA_CONTROLLER_LISTENER_NAMES.')
   const earlierIds = listProblems(before).map(({ id }) => id)
-  const hasNewFinding = listProblems(withoutRepeats(reportAfter)).some(({ id }) => !earlierIds.includes(id))
-  if (hasNewFinding) sentences.push(`The changed file has ${remainingFindings}, which includes a new one.`)
+  const added = remaining.filter(({ id }) => !earlierIds.includes(id))
+  if (added.length > 0)
+    sentences.push(
+      `The changed file has ${remainingFindings}: ${nameFindings(remaining)}. The changes cause ${nameFindings(added)}.`,
+    )
   else if (remainingFindings)
-    sentences.push(`The changes cause no new problem, but the changed file still has ${remainingFindings}.`)
+    sentences.push(
+      `The changes cause no new problem, but the changed file still has ${remainingFindings}: ${nameFindings(remaining)}.`,
+    )
   else if (failsToStart) sentences.push('No other finding remains.')
   else if (failingCount > 0) sentences.push('The changed file has no findings.')
   else sentences.push('No finding remains, but we checked only the known values and a few failures.')

@@ -4,6 +4,7 @@
 import { expect, test } from 'vitest'
 import { FULL_BUDGET } from '../../../src/analysis/trials/budget.ts'
 import { checkFiles } from '../../support/checkFiles.ts'
+import { command } from '../../support/command.ts'
 
 const BROKEN = 'delivery.timeout.ms=1000\n'
 const CLEAN = 'bootstrap.servers=a:9092\nacks=all\nlinger.ms=10\n'

@@ -203,8 +203,8 @@ test.each([
 })
 
 test('a longer max.block.ms counts only the backoff that is in force, and has its cost', async () => {
-  const { stdout } = await command('doctor -', 'max.block.ms=1000\nretry.backoff.ms=1000000')
-  expect(stdout).toMatch(/\+max\.block\.ms=1\d000\n.*send\(\) then blocks for 1\d s/)
+  const { stdout } = await command('doctor -', 'max.block.ms=1000\nretry.backoff.ms=1000000', FULL_BUDGET)
+  expect(stdout).toMatch(/\+max\.block\.ms=1\d000\n.*Cost: [^\n]*→ (fails after )?1\d s/s)
 })
 
 test('a consumer of librdkafka with a session below the broker’s minimum gets a longer one', async () => {

@@ -102,11 +102,17 @@ function FindingRow({ finding, sections, startsOpen, children }: RowProps) {
       </summary>
       <div className="finding-body">
         {!isDrawn && explanation}
-        {isOpen && shown && <FindingPicture {...{ finding, sections }} scenario={shown} />}
-        {fix && diff && <FixBox diff={diff} says={isDrawn ? (caveat ?? '') : toPlainText(withFix)} />}
+        {fix && diff && (
+          <FixBox
+            {...{ fix, diff }}
+            section={sections.at(0)?.section}
+            says={isDrawn ? (caveat ?? '') : toPlainText(withFix)}
+          />
+        )}
         {fix && comparison && (
           <ProposalVerdict proposal={{ comparison }} isFinal={isOpen} hasOnlyCost onOpen={openFromCheck} />
         )}
+        {isOpen && shown && <FindingPicture {...{ finding, sections }} scenario={shown} />}
         {notes && <p className="doctor-note">{notes}</p>}
         {scenario && <RunButton scenario={scenario} className="link finding-lab" label="Open in the lab" />}
         <details className="more">

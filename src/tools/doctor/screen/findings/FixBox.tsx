@@ -1,5 +1,8 @@
+import type { Section } from '../../../../analysis/configFiles/types.ts'
 import { CopyButton } from '../../../../app/controls/CopyButton.tsx'
 import type { Fix } from '../../check.ts'
+import { writePastedLines } from '../../rewrite/pastedLines.ts'
+import { useDoctor } from '../state.ts'
 
 export const verifications: Record<Fix['verifiedBy'], string> = {
   run: 'A simulation confirms that the fix works.',
@@ -19,14 +22,29 @@ export function Diff({ text }: { readonly text: string }) {
   )
 }
 
-/** A fix as a diff, whose new lines can be copied into the file. `says` is its caveat, or what it does if no picture shows that. */
-export function FixBox({ diff, says }: { readonly diff: string; readonly says: string }) {
-  const newLines = diff.split('\n').flatMap((line) => (line.startsWith('+') ? line.slice(1) : []))
+type FixProps = {
+  readonly fix: Fix
+  readonly diff: string
+  readonly section: Section | undefined
+  /** Its caveat, or what it does if no picture shows that. */
+  readonly says: string
+}
+
+/** A fix as a diff, whose new lines can be copied into the file. */
+export function FixBox({ fix, diff, section, says }: FixProps) {
+  const text = useDoctor((state) => state.text)
+  const hasNewLines = /^\+/m.test(diff)
+  const alsoRemoves = fix.changes.some(({ value }) => value === undefined)
   return (
     <div className="finding-fix">
       <Diff text={diff} />
       {says && <p>{says}</p>}
-      {newLines.length > 0 && <CopyButton label="Copy the fix" text={() => newLines.join('\n')} />}
+      {section && hasNewLines && (
+        <CopyButton
+          label={alsoRemoves ? 'Copy the new lines' : 'Copy the fix'}
+          text={() => writePastedLines(text, section, fix.changes)}
+        />
+      )}
     </div>
   )
 }
