@@ -47,6 +47,7 @@ export function buildFailureResult(
     isFinal: test.isFinal,
     scenario: withLocksOf(system, buildMainScenario(test, system.note)),
     failedRuns: test.failedRuns,
+    failedPlace: findOnlyFailedPlace(test),
     failsByRule: status === 'fails' && test.failedRuns === 0,
     outcomes: buildOutcomes(test, system),
     problems: describeProblems(test, tallies, cause),
@@ -59,6 +60,11 @@ export function buildFailureResult(
     declared: test.scenario,
     caveats: describeCaveats(notes ?? [], doubts, notesOfAllFailures),
   }
+}
+
+function findOnlyFailedPlace({ failure: { targets = [] }, failedTargets, runs }: FailureTest): string | undefined {
+  const [first, ...others] = failedTargets
+  return others.length === 0 && runs >= targets.length ? targets[first]?.place : undefined
 }
 
 /** Says which of the meanings of the status `not tested` applies. The result is empty if the failure really was not tested. */

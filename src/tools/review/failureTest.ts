@@ -59,6 +59,8 @@ export class FailureTest extends CaseCheck {
   /** The runs that miss a requirement, and the same by the id of its measure. A rule does not count. */
   failedRuns = 0
   readonly failedRunsById = new Map<string, number>()
+  /** The indexes of the targets that those runs have. */
+  readonly failedTargets = new Set<number>()
   isFinal = false
   /** The test goes on after a requirement is missed, because its values are reported in any case. */
   findsWorstValues = false
@@ -91,6 +93,7 @@ export class FailureTest extends CaseCheck {
       (each, n) => failuresIn(this.tallies[n]) > failuresIn(earlier[n]) && !holds(each, readings[each.id]),
     )
     this.failedRuns += Number(missed.length > 0)
+    if (missed.length > 0) this.failedTargets.add(job.case.arrangement)
     for (const id of new Set(missed.map((each) => each.id)))
       this.failedRunsById.set(id, (this.failedRunsById.get(id) ?? 0) + 1)
     this.recordValues(job.case, result)
@@ -132,6 +135,7 @@ export class FailureTest extends CaseCheck {
     copy.continueFrom(this)
     for (const [id, run] of this.worst) copy.worst.set(id, run)
     for (const [id, runs] of this.failedRunsById) copy.failedRunsById.set(id, runs)
+    for (const target of this.failedTargets) copy.failedTargets.add(target)
     for (const [key, readings] of this.readingsByCase) copy.readingsByCase.set(key, readings)
     return Object.assign(copy, { failedRuns: this.failedRuns, isFinal: this.isFinal, original: this })
   }

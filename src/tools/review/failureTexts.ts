@@ -107,9 +107,8 @@ export function describeDrawnCase({ worstOf, rankedBy }: DrawnCase, bandCount: n
     return runs > 1 ? `This is the worst of ${formatCount(runs, 'run')} for “${rankedBy}”.` : 'This is one run.'
   }
   if (!worstOf) return 'Both runs start the failure at the same moment.'
-  return worstOf.name === 'Today'
-    ? `Both runs start the failure when “${rankedBy}” is worst today.`
-    : `Both runs start the failure when “${rankedBy}” is worst with the proposal.`
+  const [own, other] = worstOf.name === 'Today' ? ['today', 'with the proposal'] : ['with the proposal', 'today']
+  return `This is the worst run for “${rankedBy}” ${own}, and the same run ${other}. Other values of its row can come from other runs.`
 }
 
 /** Returns the notes about what the bands do not show, problems first. */

@@ -59,7 +59,21 @@ export function addFiles(
   })
   const forget = (each: Scenario): Scenario => withoutSettingsOf(each, newComponents)
   const earlier = { before: forget(inUse?.before ?? system), after: forget(inUse?.after ?? system) }
-  return withoutOutdatedProposals(system, applyAgain(forget(system), earlier, [...kept, ...added], read))
+  const change = applyAgain(forget(system), earlier, [...kept, ...added], read)
+  return withoutOutdatedProposals(system, withResetNote(system, inUse, change))
+}
+
+/** Names the settings that the new files take back, although no file of this page has set them. A link does not say where its values came from. */
+function withResetNote(system: Scenario, inUse: FilesInUse | undefined, change: FileChange): FileChange {
+  const section = componentOf(system.world.workload)
+  const settingsIn = (each: Scenario | undefined) => (each && !each.example && each.variants[0].config[section]) || {}
+  const [beforeFiles, afterFiles, kept] = [inUse?.before, inUse?.after, change.system].map(settingsIn)
+  const isFromFile = (key: string, value: unknown): boolean => afterFiles[key] === value && !(key in beforeFiles)
+  const entries = Object.entries(settingsIn(system)).filter(([key, value]) => !(key in kept) && !isFromFile(key, value))
+  if (entries.length === 0) return change
+  const lines = formatList(entries.map(([key, value]) => `${key}=${value}`))
+  const note = `The system no longer has ${lines}, because the files do not set that. If it is set elsewhere, such as on the topic, add that file too.`
+  return { ...change, notes: [note, ...change.notes] }
 }
 
 /** Returns the system as it would be without one of its files. */

@@ -79,6 +79,8 @@ export type FailureResult = {
   readonly runs: number
   /** Of those, the runs that miss a requirement. It is 0 in a failure that misses a requirement only by a rule, or that Kafka would not start. */
   readonly failedRuns: number
+  /** If it was tried on several brokers or zones, and all those runs have the same one: its name. */
+  readonly failedPlace?: string | undefined
   /** It fails by a rule about the settings, although no run misses a requirement. `problems` has the rule. */
   readonly failsByRule: boolean
   /** By the id of the measure. */

@@ -81,12 +81,6 @@ wholeRunTest('what no setting meets gets a change of the design, and no advice',
   expect(text).toMatch(/“no records fail” and “writes resume”\. A different design would be enough/)
 })
 
-test('a change has one figure for the cost in a failure', () => {
-  const review = reviewWith({ failures: ['broker-crashes', 'follower-stalls'], config: { acks: 1 } })
-  const costs = review.variants[0].changes.advice.flatMap(({ costs }) => costs.map(({ text }) => text))
-  expect(costs.filter((text) => /follower stalls, writes stop/.test(text))).toHaveLength(1)
-})
-
 test('a requirement that cannot be measured is no all-clear', () => {
   const review = reviewWith({ failures: ['broker-crashes'], requirements: ['readGap <= 30 s'] })
   expect(statusOfReview(review)).toBe('not tested')

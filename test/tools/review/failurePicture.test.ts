@@ -178,7 +178,7 @@ test.each([
   [
     { name: 'Proposed', failure: { runs: 41 } },
     2,
-    'Both runs start the failure when “Failed” is worst with the proposal.',
+    'This is the worst run for “Failed” with the proposal, and the same run today. Other values of its row can come from other runs.',
   ],
   [undefined, 2, 'Both runs start the failure at the same moment.'],
 ])('the title of %j says which case is drawn', (worstOf, bands, text) => {

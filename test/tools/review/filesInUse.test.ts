@@ -153,3 +153,12 @@ test('pasting our own copied changes applies them all, and keeps the other setti
     ),
     { numRuns: sampledRuns(60) },
   ))
+
+test('a setting of a link that a file takes back is named', () => {
+  const { system } = paste(example(), 'process.roles=broker\nunclean.leader.election.enable=true')
+  const corrected = paste(
+    { system: decode(encode(system)).scenario, inUse: undefined },
+    'process.roles=broker\nnum.io.threads=8',
+  )
+  expect(corrected.notes[0]).toMatch(/^The system no longer has unclean.leader.election.enable=true/)
+})

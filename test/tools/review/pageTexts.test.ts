@@ -176,7 +176,11 @@ test('the head marks a figure that does not count', () => {
 
 test.each([
   [undefined, 1, 'This is one run.'],
-  [{ name: 'Today' }, 2, 'Both runs start the failure when “Failed” is worst today.'],
+  [
+    { name: 'Today' },
+    2,
+    'This is the worst run for “Failed” today, and the same run with the proposal. Other values of its row can come from other runs.',
+  ],
 ])('the worst case of %o in %i bands is described as: %s', (worstOf, bands, text) => {
   expect(describeDrawnCase({ worstOf, rankedBy: 'Failed' }, bands)).toBe(text)
 })

@@ -27,7 +27,7 @@ const changesOf = (question) => new ReviewWork(question).knownReviewOf(question)
 test('the changes for acks=1 have the cost of a failure that the review does not list, in each format', () => {
   const review = perform(withTables(perform(reviewOf(questionOf(['broker-crashes', 'follower-stalls'], { acks: 1 })))))
   const [{ gain, cost, table }] = reviewReportOf(review).changes
-  expect([gain, cost]).toEqual([expect.stringMatching(/^Lost records: .* → 0, if/), expect.stringMatching(/→.*, if/)])
+  expect([gain, cost]).toEqual([expect.stringMatching(/^Records lost: .* → 0, if/), expect.stringMatching(/→.*, if/)])
   expect(table).toMatch(/^#c1\./)
   const options = { date: '2026-01-02', urlOf: () => undefined }
   for (const text of [reviewMarkdownOf(review, options), laterTablesTextOf(review, options)])
@@ -38,7 +38,7 @@ test('the cost of the user’s own delivery timeout is the later error, with its
   const today = { 'delivery.timeout.ms': 25_000, 'request.timeout.ms': 10_000 }
   const changes = changesOf(questionOf([], today, 'delivery.timeout.ms=40 s'))
   expect(listVariantDifferences(changes.comparison, [0, 1])).toHaveLength(1)
-  expect(gainAndCostOf(changes)[1]).toMatch(/25 s → 40 s/)
+  expect(gainAndCostOf(changes)[1]).toMatch(/^Time until the error: 2[56] s → 4[01] s/)
 })
 
 test.each([

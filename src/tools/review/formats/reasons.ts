@@ -74,7 +74,8 @@ function describeProblems(failure: FailureResult): string[] {
   const texts = problems.filter((text) => !amounts.includes(text))
   if (!failsRarely(failure)) return texts
   const verb = failedRuns > 1 ? 'fail' : 'fails'
-  return [`Only ${formatNumber(failedRuns)} of ${formatNumber(runs)} runs ${verb}.`, ...texts]
+  const place = failure.failedPlace && failedRuns > 1 ? `, all with ${failure.failedPlace}` : ''
+  return [`Only ${formatNumber(failedRuns)} of ${formatNumber(runs)} runs ${verb}${place}.`, ...texts]
 }
 
 function failsRarely({ failedRuns, runs }: FailureResult): boolean {

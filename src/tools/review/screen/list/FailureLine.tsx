@@ -57,7 +57,12 @@ export function FailureLine({ review, name, hasId, scale, measure, onSelect, onO
       </th>
       {waits.map((wait) => (
         <td key={wait} className="review-wait" data-measure={wait}>
-          <button type="button" aria-pressed={measure === wait} tabIndex={isSelected ? 0 : -1}>
+          <button
+            type="button"
+            title="This is the worst of all runs. Click to draw that run."
+            aria-pressed={measure === wait}
+            tabIndex={isSelected ? 0 : -1}
+          >
             <span className="unseen">{measures[wait].column} </span>
             <WaitCell {...{ review, scale }} {...versions} id={wait} />
           </button>

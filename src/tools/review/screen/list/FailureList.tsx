@@ -60,7 +60,7 @@ export function FailureList({ review, earlier, selection, onOpen }: Props) {
     >
       <thead>
         <tr>
-          <th scope="col">Failure</th>
+          <th scope="col">Failure, with the worst of all its runs</th>
           {waits.map((id) => (
             <th key={id} scope="col" className="review-wait">
               {labOf(system).measures[id].column}
