@@ -20,6 +20,7 @@ export function listComparableCases(scenario: Scenario, id: string, cases: reado
     const [before, after] = pair.map((readings) => readings[id])
     if (!before || !after) continue
     if (isInVain(pair, endedWaitId)) continue
+    if (measures[id].isLoss && losesAllOnBothSides(scenario, id, pair)) continue
     const isHopeless = pair.every((readings) => neverSucceeds(scenario, readings))
     if (isComparedByRate(scenario, measures[id], before, after))
       comparable.push([{ [id]: asFinal(before) }, { [id]: asFinal(after) }])
@@ -34,6 +35,14 @@ function isInVain(pair: CasePair, waitId: string): boolean {
   const openWaits = pair.map((readings) => readings[waitId]).filter((wait) => wait?.atLeast)
   if (openWaits.length < pair.length) return openWaits.length > 0
   return openWaits.every((wait) => wait?.isEndless)
+}
+
+/** If the system never recovers on either side, all further records fail. A count that is lower so far has only started later. */
+function losesAllOnBothSides(scenario: Scenario, id: string, pair: CasePair): boolean {
+  return pair.every((readings) => {
+    const wait = readings[findMainWait(scenario, readings) ?? '']
+    return wait?.atLeast && readings[id]?.countedUntil !== undefined
+  })
 }
 
 /**
