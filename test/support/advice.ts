@@ -33,3 +33,7 @@ const textsOf = (proposal, budget) =>
 export const gainAndCostOf = (proposal) => textsOf(proposal, FULL_BUDGET)
 export const ownGainOf = (proposal) => textsOf(proposal, { shareOfEvents: 0 })[0]
 export const ownCostOf = (proposal) => textsOf(proposal, { shareOfEvents: 0 })[1]
+
+/** The situations of the table that a piece of advice opens. */
+export const tableOf = ({ comparison }) =>
+  perform(analyzeRun(runScenario(comparison), drawChoice, { onComparison: () => false })).run.comparison.situations

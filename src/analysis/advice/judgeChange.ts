@@ -6,15 +6,13 @@ import type { Experiment } from '../../base/runs/trial.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type JudgedLine, judgeLines } from '../answer/lines.ts'
-import { CASES_BY_STAGE, runColumns } from '../answer/situationRuns.ts'
+import { CASES_BY_STAGE, type CaseEffort, runColumns } from '../answer/situationRuns.ts'
 import { OWN } from '../answer/situations.ts'
 import { type Case, Cases } from '../trials/cases.ts'
 
-type Options = {
+type Options = Partial<CaseEffort> & {
   /** The cases to take the runs from. By default, they are those of the table. */
   readonly tried?: readonly Case[] | undefined
-  /** The ids of the measures that are worth further cases, if the first ones leave them open. */
-  readonly askedIds?: readonly string[]
 }
 
 export const listTableCases = (cases: Cases): Case[] => {
@@ -26,11 +24,17 @@ export const listTableCases = (cases: Cases): Case[] => {
 export function* judgeChange(
   today: Cases,
   changed: Scenario,
-  { tried = listTableCases(today), askedIds = [] }: Options = {},
+  { tried = listTableCases(today), stages = CASES_BY_STAGE, askedIds = [] }: Options = {},
 ): Experiment<JudgedLine[] | undefined> {
   const { model, scenario } = today
   const situation = { id: OWN, label: '', scenario }
-  const runs = yield* runColumns(situation, [today, new Cases(model, changed)], tried, { events: Infinity }, askedIds)
-  if (runs.runs[0].length < Math.min(tried.length, CASES_BY_STAGE[0])) return undefined
+  const runs = yield* runColumns(
+    situation,
+    [today, new Cases(model, changed)],
+    tried,
+    { events: Infinity },
+    { stages, askedIds },
+  )
+  if (runs.runs[0].length < Math.min(tried.length, stages[0])) return undefined
   return judgeLines(runs, listUsualMeasures(labOf(scenario).measures, askedIds))
 }

@@ -54,16 +54,19 @@ export function runSituation(
     variant === undefined ? undefined : new Cases(model, variantAlone(scenario, variant)),
   )
   const lineIds = labOf(scenario).lines.measures.map(({ id }) => id)
-  return runColumns(situation, columns, allCases, budget, lineIds)
+  return runColumns(situation, columns, allCases, budget, { stages: CASES_BY_STAGE, askedIds: lineIds })
 }
 
-/** Runs each column in the first of `allCases`, and in further ones while one of the measures `askedIds` is open. */
+/** The number of cases after each stage, and the ids of the measures that are worth a further stage while they are open. */
+export type CaseEffort = { readonly stages: readonly number[]; readonly askedIds: readonly string[] }
+
+/** Runs each column in the first of `allCases`. */
 export function* runColumns(
   situation: Situation,
   columns: readonly (Cases | undefined)[],
   allCases: readonly Case[],
   budget: EventBudget,
-  askedIds: readonly string[],
+  { stages, askedIds }: CaseEffort,
 ): Experiment<SituationRuns> {
   const { scenario } = situation
   const runs = columns.map((): RepeatedRun[] => [])
@@ -95,7 +98,7 @@ export function* runColumns(
   const canAfford = (count: number): boolean => estimateEvents(count - triedCount) <= budget.events
 
   if (budget.events > 0) yield* runUpTo(1)
-  const [leastCount, ...laterCounts] = CASES_BY_STAGE
+  const [leastCount, ...laterCounts] = stages
   if (runs[0].length === 0 || !canAfford(leastCount))
     return judged(
       situation,

@@ -2,7 +2,7 @@
 
 import { create } from 'zustand'
 import type { AnsweredRun } from '../../analysis/answer/answer.ts'
-import type { SampledRun } from '../../analysis/causes/sampleRun.ts'
+import { type SampledRun, sampleRun } from '../../analysis/causes/sampleRun.ts'
 import type { TestedTable } from '../../analysis/causes/testTable.ts'
 import type { Analysis, TableRuns } from '../../analysis/results/analysis.ts'
 import { withOnlyTable } from '../../analysis/results/analysis.ts'
@@ -195,7 +195,6 @@ async function sampleOnce(
 ): Promise<SampledRun> {
   const knownSample = knownSamples.get(run.traces)?.sampled
   if (knownSample) return knownSample
-  const { sampleRun } = await import('../../analysis/causes/sampleRun.ts')
   function keepTable(tableRuns: TableRuns): void {
     knownSamples.set(run.traces, { tableRuns })
     onTable?.(tableRuns)

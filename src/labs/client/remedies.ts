@@ -22,6 +22,8 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
     ),
   )
   const belowIdleLimit = only(roundTimeUpTo(0.8 * idleLimit))
+  // Without a positive value, which is the default of librdkafka, a connection is never closed.
+  const readIdleTimeout: Present = (id) => (now(id) <= 0 ? Infinity : now(id))
   const keepsAddresses = now(DNS_TTL_KEY) < 0 || now(DNS_TTL_KEY) > SHORT_DNS_TTL
   const avoids = ['failed', 'blocked', 'queued']
   const reduces = ['slowest', 'blocked', 'metadata', 'connected']
@@ -29,7 +31,7 @@ export function remedies(scenario: Scenario, now: Present): Remedy[] {
     { options: [{ acks: 'all' }], avoids: ['unwritten'], mayFail: true },
     { options: keepsAddresses ? [{ [DNS_TTL_KEY]: SHORT_DNS_TTL }] : [], avoids, reduces },
     { options: [{ bootstrapServers: now('nodes') }], avoids, reduces },
-    ...adjustable(now, 'connections.max.idle.ms', {
+    ...adjustable(readIdleTimeout, 'connections.max.idle.ms', {
       safe: belowIdleLimit,
       lower: { usual: belowIdleLimit, avoids, reduces },
     }),

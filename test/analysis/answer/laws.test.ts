@@ -159,7 +159,7 @@ test('an edit of the proposal needs no new run of today, except in a situation w
         ...step.value
           .filter(
             ({ source, withTrace }) =>
-              !withTrace && Number.parseInt(source, 10) <= FIRST_CASES && source.includes('"Today"'),
+              !withTrace && Number.parseInt(source, 10) <= FIRST_CASES && !source.includes('session.timeout.ms'),
           )
           .map(keyOfTrial),
       )

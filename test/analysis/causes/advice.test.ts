@@ -121,7 +121,7 @@ test('a request timeout that is too short for a Fetch returns to its default', (
 
 test('no change that gives up a guarantee is listed', () => {
   const { variants } = reportOf(analyzed(runScenario(presetScenario('min-isr-is-not-enough'))))
-  expect(JSON.stringify(variants.map(({ changes }) => changes))).not.toMatch(
+  expect(JSON.stringify(variants.flatMap(({ changes }) => changes.map(({ applied }) => applied)))).not.toMatch(
     /unclean.leader.election.enable=true|acks=[01]/,
   )
 })

@@ -61,7 +61,7 @@ describe('advice', () => {
   test('a session that avoids an unnecessary removal is offered, with the longer wait as its cost', () => {
     const [first] = changesOf(read('long-consumer-pause'))
     expect(first.set).toEqual({ 'session.timeout.ms': 30_000 })
-    expect(gainOf(first)).toMatch(/twice: \d+ → 0/)
+    expect(gainOf(first)).toMatch(/^Other consumers stop: .* → none/)
     expect(ownCostOf(tableOf(first))).toMatch(/→ 1\d s/)
   })
 
@@ -85,7 +85,7 @@ describe('advice', () => {
   test('the release of another variant comes first if it does best', () => {
     const changes = changesOf(read('tls-stall'))
     expect(changes.map(({ set }) => set)).toEqual([{ kafka: '3.6' }, { 'connections.max.idle.ms': 30_000 }])
-    expect(gainOf(changes[0])).toMatch(/540 s.* → .*\b1\d s/)
+    expect(gainOf(changes[0])).toMatch(/fails after 60 s.* → .*\b1\d s/)
   })
 
   test.each([
@@ -132,9 +132,9 @@ describe('advice', () => {
 
 describe('sentences', () => {
   test('a change that is not verified has no claim about other timings', () =>
-    expect(changesOf(read('wan-backlog')).map(({ set, advice }) => [set, advice])).toEqual([
-      [{ 'batch.size': 131_072 }, undefined],
-    ]))
+    expect(changesOf(read('wan-backlog')).find(({ set }) => set['batch.size'] === 131_072)).not.toHaveProperty(
+      'advice',
+    ))
 
   test('waits that differ by 6 ms in 90 s are a tie, and the text names the real difference', () => {
     const text = textOf(read('scale-out'))

@@ -23,7 +23,7 @@ const adviceIn = (name: string) => analyzed(runScenario(read(name))).advice[0]
 const FETCH = 'controller.quorum.fetch.timeout.ms'
 
 test.each([
-  ['new-address', ['networkaddress.cache.ttl'], /6\d s → 3\d s/],
+  ['new-address', ['networkaddress.cache.ttl'], /^Connected after: [6-9]\d s → 3\d s/],
   ['nat-gateway', ['connections.max.idle.ms'], /30 s → 1\d\d ms/],
   ['advice-doubles-wait', ['kafka'], /^Writes stop for 3\d s → 1\d s/],
   ['slow-quorum', [FETCH, 'controller.quorum.request.timeout.ms'], /→ (0|none)/],

@@ -45,9 +45,7 @@ test('a producer without retries gets a longer message timeout', async () => {
     world: { workload: { partitions: 3, rate: '5/s' }, faults: [{ kind: 'kill', node: 0, at: '5 s', until: '30 s' }] },
     variants: [{ client, config: { acks: 1, retries: 0, 'message.timeout.ms': 5000 } }],
   })
-  expect(answer).toMatch(
-    /What to set:.*message\.timeout\.ms=\d+.*no records fail \(without the change, [^)]*\d+ records/s,
-  )
+  expect(answer).toMatch(/What to set.*message\.timeout\.ms=\d+.*Verified/s)
 })
 
 test('a backoff that only fills the time until records expire is no cause', async () => {

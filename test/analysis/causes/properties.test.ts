@@ -213,7 +213,9 @@ describe.each(Object.entries(scenarios))('%s', (lab, anyScenario) => {
               !before[n][id]?.fails &&
               is.value > 1.25 * before[n][id]?.value,
           ).length > 7
-        if (Object.keys(measures).some(isWorse)) expect(ownCostOf({ comparison }), label).toContain('→')
+        // A means, such as a rebalance, is no cost if what it leads to gets better.
+        const ends = labOf(scenario).lines.measures.filter((line) => line.class !== 'means')
+        if (ends.some(({ id }) => isWorse(id))) expect(ownCostOf({ comparison }), label).toContain('→')
       }
     }))
 })

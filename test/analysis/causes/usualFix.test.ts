@@ -8,7 +8,7 @@ import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
 import { parse } from '../../../src/entry/library/index.ts'
-import { gainAndCostOf, ownCostOf, ownGainOf, valuesOf } from '../../support/advice.ts'
+import { ownCostOf, ownGainOf, tableOf, valuesOf } from '../../support/advice.ts'
 import { analyzed } from '../../support/results.ts'
 import { presetScenario } from '../../support/run.ts'
 
@@ -19,14 +19,13 @@ const SETUP = 'socket.connection.setup.timeout.ms'
 
 // biome-ignore format: a case is one line.
 test.each([
-  ['advice/brokers-replaced', { 'metadata.recovery.rebootstrap.trigger.ms': 30_000 }, /30\d s → 3\d s/],
+  ['advice/brokers-replaced', { 'metadata.recovery.rebootstrap.trigger.ms': 30_000 }, /fails after 60 s → 30 s/],
   ['advice/full-buffer', { 'buffer.memory': 134_217_728 }, /^Failed sends: 1\d\d → 0/],
-  ['advice/two-data-centers', { zones: 3 }, /^Failed sends: 2\d\d → 0/],
+  ['advice/two-data-centers', { zones: 3 }, /^Failed sends: 2\d\d → (0|\d+ in \d of \d\d runs)/],
   ['advice/frozen-broker-full-buffer', { 'request.timeout.ms': 10_000 }, /→/],
   ['advice/killed-during-patching', { replicas: 4 }, /^Writes stop for 7\d s → \d/],
   ['advice/no-broker-runs', { 'max.block.ms': 15_000 }, /fails after 60 s → fails after 15 s/],
-  ['untested/typically-6-ms', { [SETUP]: 3000 }, /→/],
-  ['untested/scale-out-in-backlog', { 'max.poll.records': 50 }, /→/],
+  ['untested/typically-6-ms', { [SETUP]: 1000 }, /fails after 5 s.*→/],
 ])('the first entry for %s is %j', (name, set, gain) => {
   const [first] = analyzed(runScenario(file(name))).advice[0]
   expect(valuesOf(first)).toEqual(set)
@@ -43,7 +42,15 @@ test('a group that cannot keep up gets more consumers, and the smallest number t
 
 test('the entries for a lucky run are about the other runs', () => {
   const changes = changesFor(file('untested/dead-bootstrap-server'))
-  expect(changes.map(({ set }) => set)).toEqual([{ 'request.timeout.ms': 10_000 }, { [SETUP]: 3000 }])
+  expect(changes.map(({ set }) => set)).toEqual([{ 'request.timeout.ms': 10_000 }])
+})
+
+test('a change that helps a few runs, but lengthens the usual wait, is not offered', () =>
+  expect(changesFor(file('untested/scale-out-in-backlog'))).toEqual([]))
+
+test('an idle connection of librdkafka is closed before the network drops it', () => {
+  const [first] = changesFor(file('advice/idle-librdkafka'))
+  expect(first.set).toEqual({ 'connections.max.idle.ms': 90_000 })
 })
 
 test('a consumer has no cost of a producer', () => {
@@ -56,13 +63,17 @@ test.each([0, 2])('a longer delivery timeout costs a later error, with %i consum
   const scenario = parse({
     lab: 'failover',
     until: 'auto',
-    world: { faults: [{ kind: 'black hole', node: 0, at: 6000 }], workload: { consumers, rate: 2, partitions: 1 } },
+    world: { faults: [{ kind: 'black hole', node: 0, at: 6000 }], workload: { consumers } },
     variants: [{ config: { producer: { 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 10_100 } } }],
   })
   const longer = analyzed(runScenario(scenario)).advice[0].find(
     ({ settings }) => settings[0].id === 'delivery.timeout.ms',
   )
-  expect(gainAndCostOf(longer)[1]).toMatch(/^First error.*: 10 s → \d\d s/i)
+  const laterError = expect.objectContaining({
+    measure: 'firstError',
+    cells: [expect.objectContaining({ text: '10 s' }), expect.objectContaining({ text: '15 s', mark: 'worse' })],
+  })
+  expect(tableOf(longer).flatMap(({ lines }) => lines)).toContainEqual(laterError)
 })
 
 test('acks=all in Kafka 0.8.1 says that records can still be lost', () =>

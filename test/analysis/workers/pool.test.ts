@@ -1,7 +1,7 @@
 // The pool, with workers that run in the thread of the test.
 
 import { expect, test, vi } from 'vitest'
-import { analyzeRun } from '../../../src/analysis/advice/analyze.ts'
+import { analyzeRun, withAdvice } from '../../../src/analysis/advice/analyze.ts'
 import { reportOf } from '../../../src/analysis/export/report.ts'
 import { runScenario, runTrialsHere } from '../../../src/analysis/results/runScenario.ts'
 import { trialOf } from '../../../src/analysis/trials/tester.ts'
@@ -9,6 +9,7 @@ import { createJobHost } from '../../../src/analysis/workers/jobHost.ts'
 import { Pool } from '../../../src/analysis/workers/pool.ts'
 import { performWith } from '../../../src/base/runs/trial.ts'
 import { variantAlone } from '../../../src/base/scenario/variantWorld.ts'
+import { WITHOUT_TABLES } from '../../support/advice.ts'
 import { analyzed } from '../../support/results.ts'
 import { latestScenario } from '../../support/run.ts'
 
@@ -39,10 +40,12 @@ test('an analysis does not depend on the number of workers', async () => {
   const expected = reportOf(analyzed(run))
   for (const size of [1, 3]) {
     const { pool, workers } = poolOf(size)
-    const result = await performWith(
+    const runTrials = (trials) => pool.runTrials(trials)
+    const analysis = await performWith(
       analyzeRun(run, (same) => same),
-      (trials) => pool.runTrials(trials),
+      runTrials,
     )
+    const result = await performWith(withAdvice(analysis, WITHOUT_TABLES), runTrials)
     expect(reportOf(result)).toEqual(expected)
     expect(workers).toHaveLength(size)
   }

@@ -57,9 +57,9 @@ function judgeWithoutTable(run: Run, system: Scenario, line: JudgedLine): Answer
 /** `mainMeasure` is the id of the measure that the advice is about, and `shownMeasure` that of the main result on the screen. */
 export function rateChange(change: ConfirmedChange, mainMeasure: string, shownMeasure: string): RatedChange {
   const improved = change.lines.filter((line) => isImproved(change, line))
-  const smallerLosses = improved.filter(({ measure }) => measure.isLoss)
-  const savesAll = smallerLosses.some((line) => !readMarkedRuns(line)[1]?.value)
-  const savesSome = smallerLosses.length > 0 ? 'some' : 'none'
+  const losses = change.lines.filter(({ measure }) => measure.isLoss)
+  const savesAll = losses.some((line) => isVerifiedFor(change, line.id) || leavesUsualRun(line))
+  const savesSome = losses.some((line) => improved.includes(line)) ? 'some' : 'none'
   return {
     settings: change.settings,
     gain: rateGain(change, mainMeasure),
@@ -81,6 +81,10 @@ export const readMarkedRuns = (line: JudgedLine): (Reading | undefined)[] =>
 /** A rare problem has no mark in the few runs of the lines, but a verified change has removed it in many more. */
 const isVerifiedFor = ({ verified, measure }: ConfirmedChange, id: string): boolean =>
   verified !== undefined && id === measure
+
+/** Returns whether a count that the usual run has today is 0 with the change. */
+const leavesUsualRun = ({ cells: [today, changed] }: JudgedLine): boolean =>
+  Boolean(today?.distribution.typical.value) && changed?.distribution.typical.value === 0
 
 const isImproved = (change: ConfirmedChange, line: JudgedLine): boolean =>
   line.cells[1]?.mark === 'better' || isVerifiedFor(change, line.id)

@@ -116,7 +116,7 @@ function findLargestValue({ runs }: TodaysRuns, id: string): number {
 /** Returns whether an option still helps if the faults, batches and responses take a little longer. */
 function* helpsWithMargin(today: TodaysRuns, option: TriedChange, targetIds: readonly string[]): Experiment<boolean> {
   const { model, scenario } = today.cases
-  const harder = yield* runToday(model, withMargin(scenario), today.tried.at(1))
+  const harder = yield* runToday(model, withMargin(scenario), today.example)
   // The margin shifts the timing, so the problem can be absent from these runs. They then say nothing against the option.
   const stillOccurs = targetIds.some((id) => findLargestValue(harder, id) >= findLargestValue(today, id) / 2)
   if (!stillOccurs) return true
