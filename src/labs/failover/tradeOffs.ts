@@ -55,11 +55,7 @@ export function tradeOffs(system: Scenario): TradeOff[] {
   const all = [brokerSession, request, delivery]
   if (failoverOf(system).replicas > 1) all.push(replicaLagTradeOff(system))
   if (!hasConsumers(system)) return all
-  const ofConsumers = consumerTradeOffs(system, {
-    cut: 'cut consumer',
-    removals: 'rebalances',
-    fields: { consumer: 0 },
-  })
+  const ofConsumers = consumerTradeOffs(system, { cut: 'cut consumer', removals: 'rebalances' })
   const withReserves = wrapperIn(system, 'consumers') ? ofConsumers.map(withCachedRecords) : ofConsumers
   return [...all, ...withReserves.map((each) => ({ ...each, longestDelay: LONGEST_DELAY }))]
 }
