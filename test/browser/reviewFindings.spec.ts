@@ -20,7 +20,7 @@ test('the headline names a finding, and the copied changes have its fix', async 
   await expect(findings).toContainText('fix that: set socket.connection.setup.timeout.ms=1000', { timeout: 60_000 })
   await expect(findings).toContainText('A short pause of the leader makes its followers time out')
   await expect(findings).not.toContainText('could not be completed')
-  await expect(page.getByRole('heading', { level: 1 })).toContainText('reads and writes resume, but')
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('writes resume, but')
 
   await page.getByRole('button', { name: 'Copy the changes' }).click()
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('socket.connection.setup.timeout.ms=1000')

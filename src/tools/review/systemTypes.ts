@@ -11,5 +11,5 @@ export type SystemDescription = {
   /** The words before the limit of each wait, by its measure. Together they form a sentence. */
   readonly waitLeads: { readonly [measure: string]: string }
   /** All usual requirements in one phrase. */
-  readonly usualRequirementsText: string
+  describeUsualRequirements(system: Scenario): string
 }

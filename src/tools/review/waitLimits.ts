@@ -22,7 +22,7 @@ function limitIn(text: string, id: string, scenario: Scenario): number | undefin
 
 /** The requirements that no input of `waitLimitsOf` shows. One with a mistake is as it was typed. */
 export function describeOtherRequirements(system: Scenario): string {
-  const { waits, usualRequirements, usualRequirementsText } = labReviewOf(system)
+  const { waits, usualRequirements, describeUsualRequirements } = labReviewOf(system)
   const all = system.requirements ?? usualRequirements
   const shown = waits.map((id) => all.findIndex((text) => limitIn(text, id, system) !== undefined))
   const describe = (text: string): string => {
@@ -32,7 +32,7 @@ export function describeOtherRequirements(system: Scenario): string {
   const others = all.filter((_, n) => !shown.includes(n)).map(describe)
   const usual = usualRequirements.map(describe)
   const phrases = usual.every((each) => others.includes(each))
-    ? [usualRequirementsText, ...others.filter((each) => !usual.includes(each))]
+    ? [describeUsualRequirements(system), ...others.filter((each) => !usual.includes(each))]
     : others
   return formatList(phrases) || 'only the following limits'
 }

@@ -129,7 +129,7 @@ const isUpperLimit = ({ operator }: Requirement): boolean => !operator.startsWit
 export function describeRequirements({ system, requirements }: Review): string {
   const required = system.requirements
     ? formatList(requirements.map(describeRequirement))
-    : labReviewOf(system).usualRequirementsText
+    : labReviewOf(system).describeUsualRequirements(system)
   const sentence = `Required: ${required}.`
   const limitsWait = requirements.some((each) => each.measure.unit === 'ms' && !asksForEnd(each))
   return limitsWait ? sentence : `${sentence} There is no limit on how long writes or reads may stop.`

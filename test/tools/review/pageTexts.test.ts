@@ -49,7 +49,7 @@ function variantWith(failures, changedResults?, fields = {}) {
   }
 }
 
-const textOf = (...variants) => withPlainSpaces(toPlainText(headlineOf({ variants })))
+const textOf = (...variants) => withPlainSpaces(toPlainText(headlineOf({ variants, system })))
 const failing = missing(['failed'])
 const holding = failureWith('holds')
 const holdingInPart = failureWith('holds', { uncounted: {} })
@@ -95,9 +95,9 @@ const ours = (variant, ...actions) => ({
 
 // biome-ignore format: one line a case
 test.each([
-  [variantWith([holding, holding]), 'In the tested failures, no record fails or is lost, and reads and writes resume'],
-  [variantWith([holding, holding], [holding, holding]), 'In the tested failures, no record fails or is lost, and reads and writes resume. Your changes cause no new problem'],
-  [variantWith([holding, holding], [holding, depending()]), 'In the tested failures, no record fails or is lost, and reads and writes resume. With the changes, the result is no longer certain if a broker crashes'],
+  [variantWith([holding, holding]), 'In the tested failures, no record fails or is lost, and writes resume'],
+  [variantWith([holding, holding], [holding, holding]), 'In the tested failures, no record fails or is lost, and writes resume. Your changes cause no new problem'],
+  [variantWith([holding, holding], [holding, depending()]), 'In the tested failures, no record fails or is lost, and writes resume. With the changes, the result is no longer certain if a broker crashes'],
   [variantWith([quick, quick]), 'No problem found in a quick test'],
   [variantWith([holding, failureWith('not tested')]), 'No problem found, but the review did not test what happens if a broker crashes'],
   [variantWith([quick, depending(undefined, ['client.rack'])]), 'The result depends on client.rack'],
@@ -201,4 +201,10 @@ test('the notes say that the changes give another failure, and then name a near 
     },
     { kind: 'caveat', band: 'Today', text: 'It is close.' },
   ])
+})
+
+test('an all-clear claims only what was required', () => {
+  const variants = [variantWith([holding, holding])]
+  const headline = headlineOf({ variants, system: { ...system, requirements: ['lost = 0'] } })
+  expect(withPlainSpaces(toPlainText(headline))).toBe('The system meets your requirements')
 })

@@ -19,9 +19,10 @@ import { describeFix, good } from './fix.ts'
 import { describeHarms } from './harms.ts'
 
 /** Returns the headline, with sentences for each variant. The problem and the fix are bold. */
-export function headlineOf({ variants }: Pick<Review, 'variants'>): RichText {
+export function headlineOf({ variants, system }: Pick<Review, 'variants' | 'system'>): RichText {
+  const hasOwnRequirements = system.requirements !== undefined
   const parts = variants.map((variant): RichText => {
-    const [start, ...rest] = joinRichText(listSentences(variant), '. ')
+    const [start, ...rest] = joinRichText(listSentences(variant, hasOwnRequirements), '. ')
     if (variants.length === 1) return [start, ...rest]
     const isSentenceStart = typeof start === 'string' && !start.startsWith('Kafka')
     return [`${variant.name}: `, isSentenceStart ? lowerFirst(start) : start, ...rest]
@@ -29,7 +30,7 @@ export function headlineOf({ variants }: Pick<Review, 'variants'>): RichText {
   return joinRichText(parts, '. ')
 }
 
-function listSentences(variant: VariantReview): RichText[] {
+function listSentences(variant: VariantReview, hasOwnRequirements: boolean): RichText[] {
   const { system, rejection } = variant
   if (rejection !== undefined) return [['Kafka ', strong('does not start'), ' with these settings']]
   const rejected = openOf(system).find(({ key, reason }) => reason === 'rejected' && !system.assume?.includes(key))
@@ -45,12 +46,15 @@ function listSentences(variant: VariantReview): RichText[] {
   if (unmetPremise) return [['The system was ', strong('not tested'), `, because ${unmetPremise}`]]
 
   const weakestPoint = labReviewOf(system).weakestPointOf(system)
-  const sentences = [describeToday(variant), ...describeFix(variant)]
+  const sentences = [describeToday(variant, hasOwnRequirements), ...describeFix(variant)]
   return weakestPoint ? [[weakestPoint], ...sentences] : sentences
 }
 
 /** Returns what the review has found with today's settings. */
-function describeToday({ system, failures, findings, isTesting }: VariantReview): RichText {
+function describeToday(
+  { system, failures, findings, isTesting }: VariantReview,
+  hasOwnRequirements: boolean,
+): RichText {
   const withVerdict = (verdict: ShownVerdict): FailureResult[] =>
     failures.filter((result) => shownVerdictOf(result) === verdict)
   const failing = withVerdict('fails')
@@ -67,13 +71,13 @@ function describeToday({ system, failures, findings, isTesting }: VariantReview)
 
   const yours = ['The system ', good('meets your requirements')]
   // A user who has stated no requirements must be told what was tested.
-  const usual = good(labReviewOf(system).usualRequirementsText)
+  const usual = good(labReviewOf(system).describeUsualRequirements(system))
   // The first entry of the list is normal operation.
   if (failures.length === 1) {
-    const inNormalOperation = system.requirements ? [...yours, ' without a failure'] : ['Without a failure, ', usual]
+    const inNormalOperation = hasOwnRequirements ? [...yours, ' without a failure'] : ['Without a failure, ', usual]
     return [...inNormalOperation, '. No failure was tested']
   }
-  const meets = system.requirements ? yours : ['In the tested failures, ', usual]
+  const meets = hasOwnRequirements ? yours : ['In the tested failures, ', usual]
   const inPart = failures.filter(holdsInPart)
   return inPart.length > 0 ? [...meets, `, but only in part ${describeExample(inPart)}`] : withWarning(meets, findings)
 }

@@ -8,6 +8,7 @@ import { inputOf } from '../../../../base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../../base/scenario/scenario.ts'
 import { counted, partitions, recordRate, zones } from '../../../../base/scenario/sentence.ts'
 import { lab } from '../../../../labs/failover/lab.ts'
+import { hasConsumers } from '../../../../labs/failover/scenario/types.ts'
 import { brokers, consumers, replicas } from '../../../../labs/failover/sentence.ts'
 import { keys } from '../../../../simulation/cluster/input/settingKeys.ts'
 import type { SystemDescription } from '../../systemTypes.ts'
@@ -72,5 +73,6 @@ export const description: Omit<SystemDescription, 'exampleSystem'> = {
     { ...consumers, keys: [] },
   ],
   waitLeads: { outage: 'Writes may stop for ', readGap: ', and reads for ' },
-  usualRequirementsText: 'no record fails or is lost, and reads and writes resume',
+  describeUsualRequirements: (system: Scenario): string =>
+    `no record fails or is lost, and ${hasConsumers(system) ? 'reads and writes' : 'writes'} resume`,
 }
