@@ -154,7 +154,7 @@ function writeOwnerPart(changed: Scenario, owner: Owner, steps: readonly ValueCh
   const description = steps.map((step) => describeStep(step, isDeleted(step))).join(', ')
   const heading = `${capitalize(owner)}: ${description}`
   const actions = allSettings.map(([key, value]) =>
-    deletedKeys.includes(key) ? `delete the setting ${key}` : `set ${key}=${value}`,
+    deletedKeys.includes(key) ? `delete the setting ${key}` : describeSetting(key, value),
   )
   return { owner, heading, steps: description, actions, lines, comments, syntax: place.syntax }
 }
@@ -182,6 +182,12 @@ function describeDeletion(changed: Scenario, owner: Owner, key: string): string 
 /** Returns the keys that the lines of a change ask to delete. */
 export const readDeletedKeys = (lines: string): string[] =>
   Array.from(lines.matchAll(/^# Delete the setting ([\w.]+),/gm), ([, key]) => key)
+
+/** A headline is read alone, so it must not name a setting without the code that it needs. */
+function describeSetting(key: string, value: string): string {
+  const needsCode = key === OFFSET_STORE_KEY && value === 'false'
+  return needsCode ? `store each offset in your code with ${key}=${value}` : `set ${key}=${value}`
+}
 
 /** Returns a comment for a setting that needs more than its line. */
 function findHint(key: string, value: string): string | undefined {
