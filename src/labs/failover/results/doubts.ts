@@ -86,11 +86,11 @@ function neverCatchesUp({ age, outage, readGap }: Readings): boolean {
   return age?.atLeast === true && !outage?.atLeast && !readGap?.atLeast
 }
 
-function describeEndlessLag({ failedCommits }: Readings): string {
-  const advice = failedCommits?.value
-    ? 'Their commits fail, so check the offsets topic and the poll interval.'
-    : 'Add consumers, or make them faster.'
-  return `The consumers never catch up, so their lag grows without end. ${advice}`
+function describeEndlessLag({ failedCommits, readGap }: Readings): string {
+  const lag = 'The consumers never catch up, so their lag grows without end.'
+  if (failedCommits?.value) return `${lag} Their commits fail, so check the offsets topic and the poll interval.`
+  // Speed does not help consumers that have stopped reading.
+  return readGap?.isEndless ? lag : `${lag} Add consumers, or make them faster.`
 }
 
 /** Returns the doubts that can have a `key`. */
