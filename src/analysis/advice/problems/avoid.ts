@@ -50,14 +50,17 @@ export function* findAvoidingOption(
     return endsWell && holds(absence, readings[problemId])
   }
 
+  // A rare timing that defeats one value often defeats the next, and then saves its other runs.
+  const failedCases: Case[] = []
+
   /** The thorough test: returns whether the problem is gone in many cases. */
   function* confirms(option: TriedChange): Experiment<boolean> {
     for (const harder of listHarderScenarios(option)) {
-      const passesWithMargin = yield* passes(model, harder, [absence], CONFIRMING_CASES)
+      const passesWithMargin = yield* passes(model, harder, [absence], CONFIRMING_CASES, failedCases)
       if (!passesWithMargin) return false
     }
     // `full` stands for all cases of the `verify` command, which take too long if each run is large.
-    return yield* passes(model, option.scenario, [absence], today.isLarge ? CONFIRMING_CASES : 'full')
+    return yield* passes(model, option.scenario, [absence], today.isLarge ? CONFIRMING_CASES : 'full', failedCases)
   }
 
   const options = listOptions()
