@@ -17,7 +17,7 @@ import { clientRolesOf } from '../variantClients.ts'
 import { worldOf } from '../variantWorld.ts'
 import { clientInput } from './clients.ts'
 import type { Input } from './input.ts'
-import { changedInputsOf, releaseInput } from './inputs.ts'
+import { changedInputsOf, inputOf, releaseInput } from './inputs.ts'
 import { settingInput } from './settings.ts'
 
 /** The indexes of two variants. The second is the one that changes something. */
@@ -44,15 +44,22 @@ export function listVariantDifferences(scenario: Scenario, pair: VariantPair): V
 
 function findDifferences(scenario: Scenario, pair: VariantPair): VariantDifference[] {
   const choices = [releaseInput, ...clientRolesOf(scenario).map(clientInput)]
-  // A renamed setting is listed under its present name.
-  const presentIds = changedInputsOf(scenario).filter(({ id }) => !Object.values(formerNames).includes(id))
-  const inputs = [...choices, ...presentIds].filter((input) => differsIn(input, scenario, pair))
+  const changed = changedInputsOf(scenario).map((input) => underPresentName(scenario, input))
+  const inputs = [...choices, ...new Map(changed.map((input) => [input.id, input])).values()].filter((input) =>
+    differsIn(input, scenario, pair),
+  )
   const switches = listSwitchDifferences(scenario, pair).filter(({ id }) => inputs.every((input) => input.id !== id))
   return [
     ...inputs.map((input) => toDifference(input, scenario, pair)),
     ...switches,
     ...listFaultDifferences(scenario, pair),
   ]
+}
+
+/** A renamed setting is listed under its present name, even if all variants have the former one. */
+function underPresentName(scenario: Scenario, input: Input): Input {
+  const [presentName] = Object.entries(formerNames).find(([, formerName]) => formerName === input.id) ?? []
+  return (presentName && inputOf(scenario, presentName)) || input
 }
 
 function differsIn(input: Input, scenario: Scenario, pair: VariantPair): boolean {
