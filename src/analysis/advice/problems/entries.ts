@@ -11,6 +11,7 @@ import { listSituations } from '../../answer/situations.ts'
 import type { AnswerSide, AnswerVerdict } from '../../answer/types.ts'
 import { readingGain } from '../../causes/gain.ts'
 import { NOTICED_MS } from '../../results/compare.ts'
+import { findLargeChange } from '../../results/outcomes/judge.ts'
 import { rowNameOf } from '../../results/outcomes/rowNames.ts'
 import type { Run } from '../../results/run.ts'
 import { formatRequirement, usualRequirementOf } from '../../trials/requirement.ts'
@@ -58,14 +59,17 @@ function judgeWithoutTable(run: Run, system: Scenario, line: JudgedLine): Answer
 export function rateChange(change: ConfirmedChange, mainMeasure: string, shownMeasure: string): RatedChange {
   const improved = change.lines.filter((line) => isImproved(change, line))
   const losses = change.lines.filter(({ measure }) => measure.isLoss)
-  const savesAll = losses.some((line) => isVerifiedFor(change, line.id) || leavesUsualRun(line))
+  const shown = findLine(change, shownMeasure)
+  // Saving the records of a rare run does not outweigh a longer wait in the usual one.
+  const isWorthIt = (line: JudgedLine): boolean => isVerifiedFor(change, line.id) && !worsensUsualRun(shown)
+  const savesAll = losses.some((line) => leavesUsualRun(line) || isWorthIt(line))
   const savesSome = losses.some((line) => improved.includes(line)) ? 'some' : 'none'
   return {
     settings: change.settings,
     gain: rateGain(change, mainMeasure),
     gains: Object.fromEntries([mainMeasure, change.measure].map((id) => [id, rateGain(change, id)])),
     saves: savesAll ? 'all' : savesSome,
-    lengthens: isLongerWait(findLine(change, shownMeasure)),
+    lengthens: isLongerWait(shown),
     avoidsDisruption: improved.some(({ measure }) => measure.isDisruption),
     isDrastic: isDrastic(change),
   }
@@ -85,6 +89,11 @@ const isVerifiedFor = ({ verified, measure }: ConfirmedChange, id: string): bool
 /** Returns whether a count that the usual run has today is 0 with the change. */
 const leavesUsualRun = ({ cells: [today, changed] }: JudgedLine): boolean =>
   Boolean(today?.distribution.typical.value) && changed?.distribution.typical.value === 0
+
+function worsensUsualRun(line: JudgedLine | undefined): boolean {
+  const [was, is] = line?.cells.map((cell) => cell?.distribution.typical.reading) ?? []
+  return line !== undefined && findLargeChange(line.measure, was, is) === 'worse'
+}
 
 const isImproved = (change: ConfirmedChange, line: JudgedLine): boolean =>
   line.cells[1]?.mark === 'better' || isVerifiedFor(change, line.id)
