@@ -10,7 +10,7 @@ import { type CaseBudget, FULL_BUDGET } from '../trials/budget.ts'
 import { buildAnswer, ownRunsOf, subjectOf, type TableSubject } from './answer.ts'
 import { runSituation, type SituationRuns } from './situationRuns.ts'
 import { listSituations } from './situations.ts'
-import { withStatedTexts } from './statedTexts.ts'
+import { listStatedCosts, withStatedTexts } from './statedTexts.ts'
 import type { Answer, AnswerVerdict } from './types.ts'
 import { withWhy } from './why.ts'
 
@@ -30,7 +30,8 @@ export function* answerComparison(run: Run, onAnswer?: OnAnswer): Experiment<Ans
 export function* judgeProposal(ownRun: Run, options: TableOptions = {}): Experiment<AnswerVerdict> {
   const run = { ...ownRun, analysis: withOnlyTable((yield* sampleRun(ownRun)).tableRuns) }
   const subject = subjectOf(run, [])
-  return (yield* completeAnswer(subject, [ownRunsOf(run, subject)], options)).verdicts[0]
+  const { verdicts } = yield* completeAnswer(subject, [ownRunsOf(run, subject)], options)
+  return { ...verdicts[0], statedCosts: listStatedCosts(run.scenario, [0, 1]) }
 }
 
 /** Returns the answer to the edit of an example. `comparison` has the variants Before and After (editComparison.ts). */

@@ -34,6 +34,11 @@ export function withStatedTexts(scenario: Scenario, answer: Answer): Answer {
   return { ...answer, verdicts: answer.verdicts.map(fillVerdict), settings: joinTexts(effectsByOption.flat()) }
 }
 
+/** Returns the written cost of each setting that the second variant of a pair changes. */
+export const listStatedCosts = (scenario: Scenario, pair: VariantPair): string[] => [
+  ...new Set(listStatedEffects(scenario, pair).map(({ cost }) => cost.text)),
+]
+
 function fillSide(side: AnswerSide, candidates: readonly StatedSide[]): AnswerSide {
   // The runs have already looked for a side that is simulated, and have not found it.
   const stated = candidates.find(({ isSimulated }) => !isSimulated) ?? candidates.at(0)

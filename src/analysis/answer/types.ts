@@ -135,6 +135,8 @@ export type AnswerVerdict = {
   readonly cost?: AnswerSide
   /** If the user's own situation has no difference: the sentences that say what decides it. */
   readonly whyNoDifference?: string
+  /** Only for advice, which lacks the texts of the settings below the table: the costs that those texts state. */
+  readonly statedCosts?: readonly string[]
 }
 
 /** A gain or a cost. */

@@ -10,7 +10,7 @@ export type VerdictLine = {
   readonly column: number
   /** The name of that option, if there are several. */
   readonly option: string | undefined
-  readonly label: 'Gain' | 'Cost' | 'Not tested'
+  readonly label: 'Gain' | 'Cost' | 'Also' | 'Not tested'
   readonly side: AnswerSide | undefined
   /** What it says, and the quieter words that follow. Neither has a period at its end. */
   readonly text: string
@@ -132,9 +132,15 @@ export function describeFoldedSituations(answer: Answer): string[] {
 const TESTING = { kind: 'testing' } as const
 
 /** Returns the lines of a piece of advice. Until its table has a verdict, they say that it is being tested. */
-export const listProposalLines = (
-  verdict: AnswerVerdict = { column: 1, gain: TESTING, cost: TESTING },
-): VerdictLine[] => listVerdictLines({ verdicts: [verdict], columns: [] })
+export function listProposalLines(verdict: AnswerVerdict = { column: 1, gain: TESTING, cost: TESTING }): VerdictLine[] {
+  const lines = listVerdictLines({ verdicts: [verdict], columns: [] })
+  // The one cost of the table must not hide a guarantee that the change gives up, such as a partition that stays online.
+  const { column, cost, statedCosts = [] } = verdict
+  const others = statedCosts.filter((text) => cost?.kind !== 'stated' || text !== cost.text)
+  if (others.length === 0) return lines
+  const text = others.join(' ').replace(/\.$/, '')
+  return [...lines, { column, option: undefined, label: 'Also', side: undefined, text, qualifier: '' }]
+}
 
 /** Returns a line for an output without its table, and without a period: `Cost: Records fail: 0 → 3, if … (1 more cost in the table)`. */
 export function formatProposalLine(line: VerdictLine): string {

@@ -8,7 +8,7 @@ import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
 import { parse } from '../../../src/entry/library/index.ts'
-import { ownCostOf, ownGainOf, tableOf, valuesOf } from '../../support/advice.ts'
+import { gainAndCostOf, ownCostOf, ownGainOf, tableOf, valuesOf } from '../../support/advice.ts'
 import { analyzed } from '../../support/results.ts'
 import { presetScenario } from '../../support/run.ts'
 
@@ -81,6 +81,23 @@ test('acks=all in Kafka 0.8.1 says that records can still be lost', () =>
     applied: [{ by: 'producer', lines: ['request.required.acks=-1'] }],
     note: expect.stringMatching(/can still be lost.*case 3\.2/),
   }))
+
+test('the table of acks=all in Kafka 0.8.1 knows the former name of that setting', () => {
+  const [first] = analyzed(runScenario(withOnlyVariant(presetScenario('kafka-1555-case-1'), 0))).advice[0]
+  expect(ownGainOf(first)).toMatch(/^Records lost: 1 → 0/)
+})
+
+test('a measured cost does not hide that a partition can stay offline', () => {
+  const [first] = analyzed(runScenario(presetScenario('unclean-election')))
+    .advice.flat()
+    .slice(-1)
+  expect(gainAndCostOf(first).at(-1)).toContain('the partition stays offline')
+})
+
+test('a change that saves the records of a rare run, but lengthens each wait, is not the first', () => {
+  const [first] = changesFor(withOnlyVariant(presetScenario('zone-killed-or-cut'), 1))
+  expect(first.set).toMatchObject({ 'request.timeout.ms': 10_000 })
+})
 
 test('a connection that cannot carry the load is a backlog with a cause, and no backoff', () => {
   const [variant] = reportOf(analyzed(runScenario(file('advice/saturated-link')))).variants
