@@ -24,11 +24,12 @@ export function toText(files: readonly CheckedFile[], { isVerbose, pageUrl }: Fo
 }
 
 /** Returns the text that follows a report which was printed before the costs of its fixes were known. */
-export function toCostsText(files: readonly CheckedFile[], { pageUrl }: FormatOptions): string {
+export function toCostsText(files: readonly CheckedFile[], { isVerbose, pageUrl }: FormatOptions): string {
   const items: ListItem[] = []
   for (const { path, report } of files) {
-    for (const { id, line, tableCost, comparison } of report.sections.flatMap(({ findings }) => findings)) {
-      if (!tableCost || !comparison) continue
+    for (const { id, line, severity, tableCost, comparison } of report.sections.flatMap(({ findings }) => findings)) {
+      const isFixShown = isVerbose || severity !== 'notable' || report.fix !== undefined
+      if (!tableCost || !comparison || !isFixShown) continue
       const place = [files.length > 1 && path, line && `line ${line}`].filter(Boolean).join(', ')
       items.push({
         text: [`[${nameOf(id)}]${place && ` (${place})`} ${tableCost}`],
