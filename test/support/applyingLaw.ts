@@ -17,16 +17,16 @@ const MAX_FURTHER_INPUTS = 20
  */
 export async function expectLawWhereItApplies<Input>(
   inputs: fc.Arbitrary<Input>,
-  { runs, minimum }: { runs: number; minimum: number },
+  { runs, minimum, sample = sampledRuns }: { runs: number; minimum: number; sample?: typeof sampledRuns },
   check: (input: Input) => boolean | Promise<boolean>,
 ): Promise<void> {
   let checked = 0
   let applied = 0
   const law = fc.asyncProperty(inputs, async (input) => {
-    if (checked >= sampledRuns(runs) && applied >= sampledRuns(minimum)) return
+    if (checked >= sample(runs) && applied >= sample(minimum)) return
     checked++
     if (await check(input)) applied++
   })
-  await fc.assert(law, { seed: SEED, numRuns: sampledRuns(runs) + MAX_FURTHER_INPUTS, endOnFailure: true })
-  expect(applied, `the law applied to ${applied} of ${checked} inputs`).toBeGreaterThanOrEqual(sampledRuns(minimum))
+  await fc.assert(law, { seed: SEED, numRuns: sample(runs) + MAX_FURTHER_INPUTS, endOnFailure: true })
+  expect(applied, `the law applied to ${applied} of ${checked} inputs`).toBeGreaterThanOrEqual(sample(minimum))
 }

@@ -5,6 +5,7 @@
 //   sampledInputs      the listed inputs of a law          a tenth       a fifth       all
 //   sampledSlowInputs  those, if a fifth takes a minute    a twentieth   a twentieth   all
 //   sampledRuns        the generated inputs of a law       a tenth       a tenth       all
+//   sampledSlowRuns    those, if one takes a minute        a twentieth   a twentieth   all
 //
 // So `vitest -u` always writes all snapshots.
 
@@ -38,3 +39,5 @@ export const sampledSlowInputs = <Item>(items: readonly Item[]): readonly Item[]
   isSampled ? everyNth(items, 20) : items
 
 export const sampledRuns = (all: number): number => (isSampled ? Math.ceil(all / 10) : all)
+
+export const sampledSlowRuns = (all: number): number => (isSampled ? Math.ceil(all / 20) : all)

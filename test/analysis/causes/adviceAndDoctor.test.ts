@@ -10,7 +10,7 @@ import { componentOf } from '../../../src/base/scenario/labs.ts'
 import { configOf, examine } from '../../support/doctor.ts'
 import { doctors } from '../../support/labParts.ts'
 import { analyzedPreset } from '../../support/presetRuns.ts'
-import { sampledInputs } from '../../support/sample.ts'
+import { sampledSlowInputs } from '../../support/sample.ts'
 
 const checks = new Set(doctors.flatMap((doctor) => doctor.checks.map(({ id }) => id)))
 const processes = {
@@ -48,24 +48,29 @@ async function objectionsTo({ world, variants }, variant, keys, bounds = []) {
   return found
 }
 
-test.each(sampledInputs(allPresets()))('no entry for $id adds a broken or risky finding', async ({ id, scenario }) => {
-  const added = []
+test.each(sampledSlowInputs(allPresets()))(
+  'no entry for $id adds a broken or risky finding',
+  async ({ id, scenario }) => {
+    const added = []
 
-  for (const [variant, changes] of analyzedPreset(scenario).advice.entries())
-    for (const { apply, applied, settings, label } of changes) {
-      const keys = settings.map((setting) => setting.id)
-      const bounds = applied
-        .flatMap(({ lines }) => lines.map((line) => line.split('=')))
-        .filter(([key]) => /^group\.consumer\.(min|max)\./.test(key))
-      const changed = apply(scenario, variant)
-      const after = await objectionsTo(changed, variant, keys, bounds)
-      if (after.length === 0) continue
-      // An old release is risky by default, which the check cannot show for a value that it does not simulate.
-      // That also goes for the first release with a setting, which an upgrade offers.
-      const { kafka } = changed.variants[variant]
-      const defaults = { ...scenario, variants: [{ ...scenario.variants[variant], kafka, config: {} }] }
-      const before = [...(await objectionsTo(scenario, variant, keys)), ...(await objectionsTo(defaults, 0, keys))]
-      added.push(...after.filter((each) => !before.includes(each)).map((each) => `${id} ${variant}, ${label}: ${each}`))
-    }
-  expect(added).toEqual([])
-})
+    for (const [variant, changes] of analyzedPreset(scenario).advice.entries())
+      for (const { apply, applied, settings, label } of changes) {
+        const keys = settings.map((setting) => setting.id)
+        const bounds = applied
+          .flatMap(({ lines }) => lines.map((line) => line.split('=')))
+          .filter(([key]) => /^group\.consumer\.(min|max)\./.test(key))
+        const changed = apply(scenario, variant)
+        const after = await objectionsTo(changed, variant, keys, bounds)
+        if (after.length === 0) continue
+        // An old release is risky by default, which the check cannot show for a value that it does not simulate.
+        // That also goes for the first release with a setting, which an upgrade offers.
+        const { kafka } = changed.variants[variant]
+        const defaults = { ...scenario, variants: [{ ...scenario.variants[variant], kafka, config: {} }] }
+        const before = [...(await objectionsTo(scenario, variant, keys)), ...(await objectionsTo(defaults, 0, keys))]
+        added.push(
+          ...after.filter((each) => !before.includes(each)).map((each) => `${id} ${variant}, ${label}: ${each}`),
+        )
+      }
+    expect(added).toEqual([])
+  },
+)

@@ -10,6 +10,7 @@ import { loadAll } from '../../../src/base/scenario/labs.ts'
 import { withWorld } from '../../../src/base/scenario/scenario.ts'
 import { Today } from '../../../src/tools/review/today.ts'
 import { expectLawWhereItApplies } from '../../support/applyingLaw.ts'
+import { sampledSlowRuns } from '../../support/sample.ts'
 import { readSmallReview } from '../../support/smallBudget.ts'
 import { smallSystem, systemFile } from '../../support/smallSystem.ts'
 
@@ -101,6 +102,6 @@ test('no failure of combined nodes with short timeouts holds falsely', () => {
 
 test(
   'a failure that holds also holds on each other broker and in each other zone',
-  () => expectLawWhereItApplies(systems, { runs: 200, minimum: 40 }, expectNoFalseVerdict),
+  () => expectLawWhereItApplies(systems, { runs: 200, minimum: 40, sample: sampledSlowRuns }, expectNoFalseVerdict),
   900_000,
 )

@@ -16,6 +16,7 @@ import { exampleOf, withFiles } from '../../../src/tools/review/example.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
 import { expectLawWhereItApplies } from '../../support/applyingLaw.ts'
 import { runDirectly } from '../../support/doctor.ts'
+import { sampledSlowRuns } from '../../support/sample.ts'
 import { readSmallReview, SMALL_BUDGET } from '../../support/smallBudget.ts'
 import { smallSystem, systemFile } from '../../support/smallSystem.ts'
 
@@ -123,7 +124,7 @@ test('the review keeps the check’s values for a short delivery timeout', async
 test(
   'the review neither changes a key that the check has fixed, nor reports its problem',
   () =>
-    expectLawWhereItApplies(files, { runs: 40, minimum: 15 }, async ({ client, settings }) => {
+    expectLawWhereItApplies(files, { runs: 40, minimum: 15, sample: sampledSlowRuns }, async ({ client, settings }) => {
       const text = client.write({ ...client.start, ...settings })
       const disagreements = await listDisagreements(client.name, text)
       expect(disagreements ?? [], text).toEqual([])
