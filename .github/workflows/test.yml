@@ -25,7 +25,7 @@ jobs:
       fail-fast: false
       matrix:
         paths:
-          - test/analysis/answer/ test/analysis/causes/ test/analysis/choose/ test/analysis/sweep/ test/analysis/workers/
+          - test/analysis/advice/ test/analysis/answer/ test/analysis/causes/ test/analysis/choose/ test/analysis/sweep/ test/analysis/workers/
           - test/tools/ test/analysis/configFiles/
           - test/analysis/results/ test/analysis/documents/ test/analysis/export/ test/analysis/learn/ test/stories/
           - test/labs/ test/simulation/ test/golden/

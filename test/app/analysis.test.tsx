@@ -10,6 +10,7 @@ import { variantNamesOf } from '../../src/analysis/results/headline/variantNames
 import { tableOf } from '../../src/analysis/results/table.ts'
 import { pool } from '../../src/analysis/workers/pagePool.ts'
 import { SideColumn } from '../../src/app/frame/SideColumn.tsx'
+import { WayBackLink } from '../../src/app/frame/WayBackLink.tsx'
 import { Answer } from '../../src/app/results/Answer.tsx'
 import { currentSnapshot } from '../../src/app/share/snapshot.ts'
 import { analyzeRuns, useAnalysis } from '../../src/app/state/analysis.ts'
@@ -32,6 +33,7 @@ function open(id: string, scenario = latestScenario(id)): void {
   openLab(scenario)
   render(
     <>
+      <WayBackLink />
       <Answer />
       <Heads />
       <SideColumn />
@@ -118,19 +120,6 @@ test('an entry opens as a comparison with today, with a way back', async () => {
   await waitFor(() => expect(variantNamesOf(currentScenario())).toEqual(['Today', 'Proposal']))
   await waitFor(() => expect(shown().readings.map(({ elections }) => elections.value > 0)).toEqual([true, false]))
   expect(screen.getByRole('button', { name: /Your scenario/ })).toBeVisible()
-})
-
-test('the cost of an entry opens the table that has the same line', async () => {
-  open('thousand-at-200')
-  fireEvent.click(whatToSet())
-  await tested()
-  const entry = within(screen.getByRole('listitem', { name: /Fetch timeout 8/ }))
-  const cost = await entry.findByRole('button', { name: /→.*if the leader is killed$/ }, { timeout: 60_000 })
-  const text = cost.textContent
-  fireEvent.click(cost)
-  await waitFor(() => expect(screen.getByRole('heading', { level: 1 }).textContent).toContain(text), {
-    timeout: 60_000,
-  })
 })
 
 test('exports have the range over seeds', async () => {

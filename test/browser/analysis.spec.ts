@@ -26,6 +26,15 @@ test('the change that avoids an election becomes a variant, which a link keeps',
   await expect(headline(page)).toHaveText(text)
 })
 
+test('the cost of an entry opens the table that has the same line', async ({ page }) => {
+  await openLab(page, 'c1.enough.1')
+  await page.getByRole('tab', { name: 'What to set' }).click()
+  const entry = page.getByRole('listitem', { name: /Fetch timeout/ })
+  const cost = entry.getByRole('button', { name: /→.*if the leader is killed$/ })
+  await cost.click({ timeout: 60_000 })
+  await expect(headline(page)).toContainText(/Cost.*→.*if.the.leader.is.killed/, { timeout: 60_000 })
+})
+
 test('an entry opens the sweep of its setting', async ({ page }) => {
   await openLab(page)
   await page.getByRole('tab', { name: 'What to set' }).click()

@@ -30,7 +30,7 @@ test('a trace is not kept', () =>
   expect([1, 2].map(() => tried({ seed: 9003, withTrace: true }).ran)).toEqual([true, true]))
 
 test('the oldest results are dropped when the limit is reached', () => {
-  const tryLarge = (seed) => tried({ seed, scenario: { ...scenario, note: 'x'.repeat(3_000_000) } }).ran
+  const tryLarge = (seed) => tried({ seed, scenario: { ...scenario, padding: 'x'.repeat(3_000_000) } }).ran
   for (const seed of [9004, 9005, 9006, 9007]) tryLarge(seed)
   expect([9007, 9004].map(tryLarge)).toEqual([false, true])
 })

@@ -208,14 +208,14 @@ test('an edit removes what was said about our values, and one click returns to t
   await open(failing)
   await finished()
   const [ours, lines] = [panel().textContent, await copied()]
-  expect(ours).toMatch(/ran in each failure.*if a broker crashes, no records fail/)
+  expect(ours).toMatch(/ran in each failure.*needed for .*no records fail.* if a broker crashes/)
   holdTrials()
   type(changes()[0], '100 s')
   expect(panel().textContent).toMatch(/your values, \d+ tests? remaining/)
   expect(panel().textContent).not.toMatch(/ran in each failure|if a broker crashes/)
   click('Use our proposal')
   expect(await copied()).toEqual(lines)
-  expect(panel().textContent).toMatch(/ran in each failure.*if a broker crashes, no records fail/)
+  expect(panel().textContent).toMatch(/ran in each failure.*needed for .*no records fail.* if a broker crashes/)
 
   const { name } = fieldOf(changes()[0])
   click(/^Keep/)
