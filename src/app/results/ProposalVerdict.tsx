@@ -11,15 +11,15 @@ import { VerdictLineView } from './VerdictLineView.tsx'
 
 type Props = {
   readonly proposal: ProposalTable
-  /** While the values can still change, their table does not run. */
-  readonly isFinal?: boolean
+  /** While it is folded away, its table does not run. */
+  readonly isShown?: boolean
   /** For a caller that shows the gain in a run of its own. */
   readonly hasOnlyCost?: boolean
   onOpen(comparison: Scenario): void
 }
 
-export function ProposalVerdict({ proposal, isFinal = true, hasOnlyCost = false, onOpen }: Props) {
-  const verdict = useVerdict(proposal, isFinal)
+export function ProposalVerdict({ proposal, isShown = true, hasOnlyCost = false, onOpen }: Props) {
+  const verdict = useVerdict(proposal, isShown)
   const { comparison } = proposal
   const lines = listProposalLines(verdict).filter(({ label }) => !hasOnlyCost || label !== 'Gain')
   const action = comparison && { title: 'Open the table of this change', run: () => onOpen(comparison) }

@@ -110,7 +110,7 @@ function FindingRow({ finding, sections, startsOpen, children }: RowProps) {
           />
         )}
         {fix && comparison && (
-          <ProposalVerdict proposal={{ comparison }} isFinal={isOpen} hasOnlyCost onOpen={openFromCheck} />
+          <ProposalVerdict proposal={{ comparison }} isShown={isOpen} hasOnlyCost onOpen={openFromCheck} />
         )}
         {isOpen && shown && <FindingPicture {...{ finding, sections }} scenario={shown} />}
         {notes && <p className="doctor-note">{notes}</p>}

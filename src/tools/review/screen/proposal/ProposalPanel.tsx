@@ -130,9 +130,7 @@ function Panel({ review, variant, index }: Props & { readonly index: number }) {
         </ul>
       )}
       {entries.length > 1 && !hasOwnEffects && <div className="proposal-effects together">{allEffects}</div>}
-      {changes?.comparison && (
-        <ProposalVerdict proposal={changes} isFinal={!variant.isTesting.changes} onOpen={openRun} />
-      )}
+      {changes?.comparison && !variant.isTesting.changes && <ProposalVerdict proposal={changes} onOpen={openRun} />}
       {changes?.rejection && (
         <p className="complaint" role="alert">
           {changes.rejection}
