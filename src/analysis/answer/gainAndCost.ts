@@ -1,6 +1,7 @@
 // Chooses the one gain and the one cost of an option among the lines of the table.
 
 import { lowerFirst } from '../../base/core/text/grammar.ts'
+import { askedMeasureOf } from '../../base/scenario/findPreset.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { ChangeDirection } from '../results/outcomes/amount.ts'
 import type { JudgedCell, JudgedLine } from './lines.ts'
@@ -17,10 +18,23 @@ export function rankCandidates(rows: readonly SituationRow[], column: number, ma
     .filter(({ status }) => status === 'shown')
     .flatMap(({ situation, lines }) => lines.map((line) => ({ situation, line })))
     .filter(({ line }) => line.cells[column]?.mark === mark)
-  // A cost counts wherever it is. A gain counts most if it is there all the time, and then if it is what the user has asked.
-  const rankPlace = ({ situation }: MarkedLine): number =>
-    mark === 'better' ? [OWN, NO_FAULT].indexOf(situation.id) : 0
-  return candidates.sort((a, b) => rankPlace(b) - rankPlace(a) || compareSeriousness(a, b, column))
+  // A cost counts wherever it is.
+  if (mark === 'worse') return candidates.sort((a, b) => compareSeriousness(a, b, column))
+  return candidates.sort((a, b) => rankPlace(a, column) - rankPlace(b, column) || compareSeriousness(a, b, column))
+}
+
+/** The places of a gain, from the one that counts most. */
+const PLACES = ['asked', 'always', 'own', 'elsewhere'] as const
+
+const rankPlace = (gain: MarkedLine, column: number): number => PLACES.indexOf(findPlaceOfGain(gain, column))
+
+/** A gain without a fault is there all the time. But 200 ms less for a call must not hide that the user's outage is gone. */
+function findPlaceOfGain({ situation, line }: MarkedLine, column: number): (typeof PLACES)[number] {
+  const isSlight = rankMark(line, column) >= rankClass('means')
+  if (situation.id === NO_FAULT) return isSlight ? 'own' : 'always'
+  if (situation.id !== OWN) return 'elsewhere'
+  const isAsked = line.id === askedMeasureOf(situation.scenario)
+  return isAsked && !isSlight ? 'asked' : 'own'
 }
 
 function compareSeriousness(a: MarkedLine, b: MarkedLine, column: number): number {
@@ -51,8 +65,7 @@ const findPlace = ({ situation, line }: MarkedLine): number =>
 /** Returns the side that states a line. `name` is that of its measure. */
 export function stateLine({ situation, line }: MarkedLine, column: number, name: string, more: number): MeasuredSide {
   const cells = [line.cells[0], line.cells[column]]
-  const statesNotes = line.cells[column]?.isOfSomeRuns === true || cells[0]?.text.figure === cells[1]?.text.figure
-  const [before, after] = cells.map((cell) => formatFigure(cell, statesNotes))
+  const [before, after] = formatFigures(cells, line.cells[column]?.isOfSomeRuns === true)
   const areTimes = cells.every((cell) => cell?.distribution.typical.ending === 'ends')
   const isClause = line.declared?.isClause && areTimes
   return {
@@ -65,7 +78,21 @@ export function stateLine({ situation, line }: MarkedLine, column: number, name:
   }
 }
 
-function formatFigure(cell: JudgedCell | undefined, statesNote: boolean): string {
-  const { figure = '', note = '' } = cell?.text ?? {}
-  return statesNote && note ? `${figure} (${note})` : figure
+/** Returns the two sides of the arrow. They have their notes if the figures alone would not show the difference. */
+function formatFigures(cells: readonly (JudgedCell | undefined)[], isOfSomeRuns: boolean): string[] {
+  const texts = cells.map((cell) => cell?.text ?? { figure: '', note: '' })
+  const haveSameFigure = texts[0].figure === texts[1].figure
+  // "1 → up to 3" is easier to read than "1 → 1 (up to 3)".
+  if (haveSameFigure && texts.some(({ note }) => !note)) return texts.map(({ figure, note }) => note || figure)
+  const statesNotes = isOfSomeRuns || haveSameFigure
+  return texts.map(({ figure, note }, side) => {
+    if (statesNotes && note) return `${figure} (${note})`
+    return differsInOdds(cells[side], cells[1 - side]) ? `${figure} in most runs` : figure
+  })
+}
+
+/** Returns whether the usual run of a cell has the amount that the other cell has only in some runs. */
+function differsInOdds(cell: JudgedCell | undefined, other: JudgedCell | undefined): boolean {
+  const usual = cell?.distribution.typical.value
+  return Boolean(usual) && other?.distribution.typical.value === 0 && other.text.shown.value === usual
 }

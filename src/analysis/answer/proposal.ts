@@ -38,11 +38,15 @@ export type ProposalTable = {
 /** An entry of What to set. `requirement` is one for a sweep of its value. */
 export type Advice = ProposedChange & ProposalTable & { readonly requirement: string }
 
-/** Returns the comparison of a system with one variant and the same system with new values, if variants can differ in those. */
-export function proposeIn(system: Scenario, settings: readonly ValueChange[]): Scenario | undefined {
+/**
+ * Returns the comparison of a system with one variant and the same system with new values, if variants can differ in those.
+ * `measure` is the id of the one that the user's scenario is about.
+ */
+export function proposeIn(system: Scenario, settings: readonly ValueChange[], measure?: string): Scenario | undefined {
   if (settings.length === 0 || settings.some(({ input }) => input.isShared)) return undefined
   const alone = withOnlyVariant(system, 0)
   const { proposal: _, ...today } = alone.variants[0]
-  const comparison = addProposal({ ...alone, preset: FROM_NEW, variants: [{ ...today, name: TODAY }] }, 0)
+  const own = { ...alone, preset: FROM_NEW, ...(measure && { measure }) }
+  const comparison = addProposal({ ...own, variants: [{ ...today, name: TODAY }] }, 0)
   return applyValueChanges(comparison, 1, settings)
 }

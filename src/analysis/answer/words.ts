@@ -147,3 +147,7 @@ export function formatProposalLine(line: VerdictLine): string {
   const more = describeMoreCosts(line)
   return `${line.label}: ${formatVerdictText(line)}${more && ` (${more})`}`
 }
+
+/** Returns the lines Cost and Also of a piece of advice. */
+export const listCostLines = (verdict: AnswerVerdict | undefined): VerdictLine[] =>
+  listProposalLines(verdict).filter(({ label }) => label === 'Cost' || label === 'Also')

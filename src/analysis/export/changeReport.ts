@@ -2,7 +2,13 @@
 
 import { encode } from '../../base/scenario/link/link.ts'
 import type { Advice, ProposalTable, ProposedChange } from '../answer/proposal.ts'
-import { formatProposalLine, formatVerdictText, listProposalLines } from '../answer/words.ts'
+import {
+  formatProposalLine,
+  formatVerdictText,
+  listCostLines,
+  listProposalLines,
+  type VerdictLine,
+} from '../answer/words.ts'
 import { normalizeSpaces } from './transcript.ts'
 import type { VariantReport } from './types.ts'
 
@@ -28,9 +34,14 @@ export function changeReportOf(
   }
 }
 
-/** A side that the table has not found is left out. */
+/** A side that the table has not found is left out. `cost` also has what the settings always cost. */
 export function tableReportOf({ verdict, comparison }: ProposalTable): Pick<ChangeReport, 'gain' | 'cost' | 'table'> {
-  const found = listProposalLines(verdict).filter(({ side }) => side?.kind === 'measured' || side?.kind === 'stated')
-  const sides = found.map((line) => [line.label.toLowerCase(), `${normalizeSpaces(formatVerdictText(line))}.`])
-  return { ...Object.fromEntries(sides), ...(comparison && { table: `#${encode(comparison)}` }) }
+  const gain = writeFound(listProposalLines(verdict).filter(({ label }) => label === 'Gain'))
+  const cost = writeFound(listCostLines(verdict))
+  return { ...(gain && { gain }), ...(cost && { cost }), ...(comparison && { table: `#${encode(comparison)}` }) }
+}
+
+function writeFound(lines: readonly VerdictLine[]): string {
+  const found = lines.filter(({ side }) => side?.kind !== 'none' && side?.kind !== 'testing')
+  return found.map((line) => `${normalizeSpaces(formatVerdictText(line))}.`).join(' ')
 }

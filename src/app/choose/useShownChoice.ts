@@ -7,7 +7,6 @@ import { loadAll } from '../../base/scenario/labs.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
 import { useAppState } from '../state/state.ts'
-import { shownSidesIn } from '../state/sweepTab.ts'
 
 /** The timeout whose range is on the screen. */
 export type ShownChoice = {
@@ -26,7 +25,7 @@ export const choicesOfLabs = new OnDemand(async () => ({ loaded: await loadAll('
 export function useShownChoice(): ShownChoice | undefined {
   const hasList = useOnDemand(choicesOfLabs) !== undefined
   const scenario = useAppState((state) => state.draft.scenario)
-  const sides = useAppState((state) => shownSidesIn(state)?.bothSides)
+  const sides = useAppState((state) => state.shownSides?.bothSides)
   return useMemo(() => (hasList && sides ? shownChoiceOf(scenario, sides) : undefined), [hasList, scenario, sides])
 }
 

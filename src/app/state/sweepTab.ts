@@ -57,6 +57,3 @@ export function withShownCurve(state: AppState): Scenario {
   const furtherAxes = scenario.vary?.slice(1) ?? []
   return { ...swept, vary: [curveAxis, ...furtherAxes] }
 }
-
-/** Returns the settings of Choose a timeout, once they are known. */
-export const shownSidesIn = ({ shownSides }: AppState) => shownSides

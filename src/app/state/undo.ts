@@ -1,6 +1,7 @@
 // The undo history. Every change of the scenario starts a run.
 
 import { isEqual } from '../../base/core/isEqual.ts'
+import { setView } from '../../base/scenario/edit/edit.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.ts'
 import type { LabPage } from '../labPage.ts'
@@ -8,7 +9,7 @@ import { requestRun } from './run.ts'
 import { isPresenting } from './shownRoute.ts'
 import { type AppState, appState, type Draft, endsRun, setAppState, type UndoStep } from './state.ts'
 import { baselineAfterEdit } from './view/baseline.ts'
-import { readStoredView, withoutView } from './view/storedView.ts'
+import { readStoredView } from './view/storedView.ts'
 import type { RunReason } from './view/viewAfterRun.ts'
 import { changedView, type ViewState } from './view/viewState.ts'
 
@@ -98,6 +99,6 @@ export function replaceScenario(scenario: Scenario, page: LabPage): void {
     playing: false,
     openings: openings + 1,
   }))
-  const draft = { scenario: withoutView(scenario), page, invalidInputs: {} }
+  const draft = { scenario: setView(scenario, undefined), page, invalidInputs: {} }
   commitDraft(draft, undefined, 'opened', readStoredView(scenario, appState().openings))
 }

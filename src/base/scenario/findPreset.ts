@@ -188,3 +188,7 @@ declare module './labs.ts' {
     readonly presetTexts: PresetTexts
   }
 }
+
+/** Returns the id of the measure that a scenario is about: its own, or else that of its example. */
+export const askedMeasureOf = (scenario: Scenario): string | undefined =>
+  scenario.measure ?? sourcePresetOf(scenario)?.measure

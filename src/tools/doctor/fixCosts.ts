@@ -3,7 +3,7 @@
 
 import { withVerdict } from '../../analysis/advice/tables.ts'
 import type { ProposalTable } from '../../analysis/answer/proposal.ts'
-import { formatProposalLine, listProposalLines } from '../../analysis/answer/words.ts'
+import { formatProposalLine, listCostLines } from '../../analysis/answer/words.ts'
 import type { CaseBudget } from '../../analysis/trials/budget.ts'
 import type { Experiment } from '../../base/runs/trial.ts'
 import type { Report, ReportedFinding, SectionReport } from './report.ts'
@@ -20,8 +20,8 @@ export function* withFixCosts(report: Report, budget: CaseBudget): Experiment<Re
 
 function* withCost(finding: ReportedFinding, budget: CaseBudget): Experiment<ReportedFinding> {
   const { verdict } = yield* withVerdict<ProposalTable>({ comparison: finding.comparison }, budget)
-  const line = verdict && listProposalLines(verdict).find(({ label }) => label === 'Cost')
-  if (!line) return finding
-  const tableCost = `${formatProposalLine(line)}.`
+  const lines = verdict ? listCostLines(verdict) : []
+  if (lines.length === 0) return finding
+  const tableCost = lines.map((line) => `${formatProposalLine(line)}.`).join(' ')
   return { ...finding, tableCost, withFix: [...(finding.withFix ?? []), ` ${tableCost}`] }
 }

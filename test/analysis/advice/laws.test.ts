@@ -6,7 +6,7 @@ import { withVerdict } from '../../../src/analysis/advice/tables.ts'
 import { drawChoice } from '../../../src/analysis/answer/drawChoice.ts'
 import { perform, runScenario } from '../../../src/analysis/results/runScenario.ts'
 import { addProposal } from '../../../src/base/scenario/edit/proposal.ts'
-import { FROM_NEW } from '../../../src/base/scenario/findPreset.ts'
+import { askedMeasureOf, FROM_NEW } from '../../../src/base/scenario/findPreset.ts'
 import { decode, encode } from '../../../src/base/scenario/link/link.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
 import { adviceFor } from '../../support/advice.ts'
@@ -14,7 +14,7 @@ import { conditionalLaws } from '../../support/conditionalLaws.ts'
 
 /** Returns the answer that a user gets who opens a link to the system, adds a proposal, and types the values. */
 function enterUnderCompare(system, { settings }) {
-  const opened = addProposal({ ...system, preset: FROM_NEW }, 0)
+  const opened = addProposal({ ...system, preset: FROM_NEW, measure: askedMeasureOf(system) }, 0)
   const typed = settings.reduce((before, { input, to }) => input.set(before, [1], to), opened)
   const run = runScenario(decode(encode(typed)).scenario)
   return perform(analyzeRun(run, drawChoice, { onComparison: () => false })).run.comparison

@@ -3,6 +3,7 @@
 // A gain is the fraction by which a measure improves.
 
 import type { Reading } from '../../../base/core/measure.ts'
+import { askedMeasureOf } from '../../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { stateLine } from '../../answer/gainAndCost.ts'
 import { hasDirection, type JudgedLine, pickMarkedRun } from '../../answer/lines.ts'
@@ -39,7 +40,7 @@ export function writeAdvice(run: Run, system: Scenario, change: ConfirmedChange)
     writeRemedyNote(remedy, scenario),
     describeSideEffects(system, settings),
   ]
-  const comparison = proposeIn(system, settings)
+  const comparison = proposeIn(system, settings, askedMeasureOf(run.scenario))
   return {
     ...describeChange(scenario, settings, notes),
     requirement: formatRequirement(usualRequirementOf(scenario, measure, worstValue)),

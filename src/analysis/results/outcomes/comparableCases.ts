@@ -19,7 +19,7 @@ export function listComparableCases(scenario: Scenario, id: string, cases: reado
   for (const pair of cases) {
     const [before, after] = pair.map((readings) => readings[id])
     if (!before || !after) continue
-    if (isInVain(pair, endedWaitId)) continue
+    if (isInVain(pair, id, endedWaitId)) continue
     if (measures[id].isLoss && losesAllOnBothSides(scenario, id, pair)) continue
     const isHopeless = pair.every((readings) => neverSucceeds(scenario, readings))
     if (isComparedByRate(scenario, measures[id], before, after))
@@ -30,11 +30,15 @@ export function listComparableCases(scenario: Scenario, id: string, cases: reado
   return comparable
 }
 
-/** Returns whether a count fails to end its wait. To lack an election is no gain if the quorum never has a leader again. */
-function isInVain(pair: CasePair, waitId: string): boolean {
-  const openWaits = pair.map((readings) => readings[waitId]).filter((wait) => wait?.atLeast)
-  if (openWaits.length < pair.length) return openWaits.length > 0
-  return openWaits.every((wait) => wait?.isEndless)
+/**
+ * Returns whether a count fails to end its wait. To lack an election is no gain if the quorum never has a leader again.
+ * More elections that still give no leader are worse in both ways, so that case counts.
+ */
+function isInVain(pair: CasePair, id: string, waitId: string): boolean {
+  const [waiting, alsoWaiting] = pair.filter((readings) => readings[waitId]?.atLeast)
+  if (!waiting) return false
+  if (alsoWaiting) return pair.every((readings) => readings[waitId]?.isEndless)
+  return pair.every((readings) => (waiting[id]?.value ?? 0) <= (readings[id]?.value ?? 0))
 }
 
 /** If the system never recovers on either side, all further records fail. A count that is lower so far has only started later. */

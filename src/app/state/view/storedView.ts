@@ -239,11 +239,8 @@ export function applyView(scenario: Scenario, overrides: ViewChange = {}): Scena
     const storedView = readStoredView(scenario, state.view.fitted.opening)
     return { view: changedView(storedView, overrides), playing: false }
   })
-  return withoutView(scenario)
+  return withView(scenario, undefined)
 }
-
-/** Returns a scenario as it is stored for editing. */
-export const withoutView = (scenario: Scenario): Scenario => withView(scenario, undefined)
 
 function withView({ view: _, ...scenario }: Scenario, view: View | undefined): Scenario {
   return view === undefined ? scenario : { ...scenario, view }

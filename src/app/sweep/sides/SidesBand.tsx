@@ -13,7 +13,6 @@ import { INVALID_VALUES_ID, InvalidValues } from '../../scenario/inputs/InvalidV
 import { edit } from '../../state/edits.ts'
 import { closeSettings, openSettings, usePanels } from '../../state/panels.ts'
 import { useAppState } from '../../state/state.ts'
-import { shownSidesIn } from '../../state/sweepTab.ts'
 import { applyInput } from '../../state/typing.ts'
 import { Select } from '../QuestionEntry.tsx'
 import { changedSides } from './editSides.ts'
@@ -94,7 +93,7 @@ function Need({ name, words: [before, after], valueMs, errorId }: NeedProps) {
 
 function VariantChoice({ timeout }: { readonly timeout: string }) {
   const scenario = useAppState((state) => state.draft.scenario)
-  const shown = useAppState((state) => shownSidesIn(state)?.bothSides.variant ?? 0)
+  const shown = useAppState((state) => state.shownSides?.bothSides.variant ?? 0)
   const choices = variantChoicesOf(scenario, timeout)
   if (choices.length < 2) return null
   const options = choices.map(({ name, twins }) => {

@@ -6,7 +6,6 @@ import type { Input } from '../../../base/scenario/inputs/input.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import type { Gesture } from '../../../drawing/timeline/editGesture.ts'
 import { appState } from '../../state/state.ts'
-import { shownSidesIn } from '../../state/sweepTab.ts'
 import { applyNamedInput } from '../../state/typing.ts'
 
 /** An edit of the 2 sides that are shown. Undefined removes a value. */
@@ -18,5 +17,5 @@ export const changedSides =
   }
 
 export function setShownTimeout(input: Input, valueMs: number, gesture?: Gesture): void {
-  applyNamedInput(input, [shownSidesIn(appState())?.bothSides.variant ?? 0], String(valueMs), gesture)
+  applyNamedInput(input, [appState().shownSides?.bothSides.variant ?? 0], String(valueMs), gesture)
 }

@@ -16,7 +16,6 @@ import { isLoaded } from '../../../base/scenario/labs.ts'
 import type { Scenario } from '../../../base/scenario/scenario.ts'
 import { useAppState } from '../../state/state.ts'
 import { useSweep } from '../../state/sweep.ts'
-import { shownSidesIn } from '../../state/sweepTab.ts'
 
 /** The question as it is now. It needs no run. */
 export type ShownSides = {
@@ -35,7 +34,7 @@ export type ShownAnswer = { readonly sweep: Sweep; readonly answer: SidesAnswer 
 export function useShownSides(): ShownSides | undefined {
   const scenario = useAppState((state) => state.draft.scenario)
   // These fields of a scenario name the timeout and the variant. The page can have chosen them, so the draft can lack them.
-  const questionFields = useAppState(shownSidesIn)
+  const questionFields = useAppState((state) => state.shownSides)
   return useMemo(() => {
     // `tradeOffs` is the part of a lab that describes the two sides of its timeouts.
     if (!questionFields || !isLoaded(scenario.lab, 'tradeOffs')) return undefined
