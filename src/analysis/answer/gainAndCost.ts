@@ -30,11 +30,11 @@ const rankPlace = (gain: MarkedLine, column: number): number => PLACES.indexOf(f
 
 /** A gain without a fault is there all the time. But 200 ms less for a call must not hide that the user's outage is gone. */
 function findPlaceOfGain({ situation, line }: MarkedLine, column: number): (typeof PLACES)[number] {
-  const isSlight = rankMark(line, column) >= rankClass('means')
-  if (situation.id === NO_FAULT) return isSlight ? 'own' : 'always'
-  if (situation.id !== OWN) return 'elsewhere'
-  const isAsked = line.id === askedMeasureOf(situation.scenario)
-  return isAsked && !isSlight ? 'asked' : 'own'
+  const rank = rankMark(line, column)
+  if (situation.id !== OWN && situation.id !== NO_FAULT) return 'elsewhere'
+  const isAsked = situation.id === OWN && line.id === askedMeasureOf(situation.scenario)
+  if (isAsked && rank <= rankClass('means')) return 'asked'
+  return situation.id === NO_FAULT && rank < rankClass('means') ? 'always' : 'own'
 }
 
 function compareSeriousness(a: MarkedLine, b: MarkedLine, column: number): number {
@@ -83,10 +83,9 @@ function formatFigures(cells: readonly (JudgedCell | undefined)[], isOfSomeRuns:
   const texts = cells.map((cell) => cell?.text ?? { figure: '', note: '' })
   const haveSameFigure = texts[0].figure === texts[1].figure
   // "1 → up to 3" is easier to read than "1 → 1 (up to 3)".
-  if (haveSameFigure && texts.some(({ note }) => !note)) return texts.map(({ figure, note }) => note || figure)
-  const statesNotes = isOfSomeRuns || haveSameFigure
+  if (haveSameFigure) return texts.map(({ figure, note }) => note || figure)
   return texts.map(({ figure, note }, side) => {
-    if (statesNotes && note) return `${figure} (${note})`
+    if (isOfSomeRuns && note) return `${figure} (${note})`
     return differsInOdds(cells[side], cells[1 - side]) ? `${figure} in most runs` : figure
   })
 }
