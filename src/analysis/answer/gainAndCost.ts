@@ -66,7 +66,10 @@ const findPlace = ({ situation, line }: MarkedLine): number =>
 export function stateLine({ situation, line }: MarkedLine, column: number, name: string, more: number): MeasuredSide {
   const cells = [line.cells[0], line.cells[column]]
   const [before, after] = formatFigures(cells, line.cells[column]?.isOfSomeRuns === true)
-  const areTimes = cells.every((cell) => cell?.distribution.typical.ending === 'ends')
+  const statesOnlyNotes = haveSameFigure(cells)
+  const areTimes = cells.every(
+    (cell) => (statesOnlyNotes ? cell?.text.noted : cell?.distribution.typical)?.ending === 'ends',
+  )
   const isClause = line.declared?.isClause && areTimes
   return {
     kind: 'measured',
@@ -78,12 +81,14 @@ export function stateLine({ situation, line }: MarkedLine, column: number, name:
   }
 }
 
+const haveSameFigure = ([before, after]: readonly (JudgedCell | undefined)[]): boolean =>
+  before?.text.figure === after?.text.figure
+
 /** Returns the two sides of the arrow. They have their notes if the figures alone would not show the difference. */
 function formatFigures(cells: readonly (JudgedCell | undefined)[], isOfSomeRuns: boolean): string[] {
   const texts = cells.map((cell) => cell?.text ?? { figure: '', note: '' })
-  const haveSameFigure = texts[0].figure === texts[1].figure
   // "1 → up to 3" is easier to read than "1 → 1 (up to 3)".
-  if (haveSameFigure) return texts.map(({ figure, note }) => note || figure)
+  if (haveSameFigure(cells)) return texts.map(({ figure, note }) => note || figure)
   return texts.map(({ figure, note }, side) => {
     if (isOfSomeRuns && note) return `${figure} (${note})`
     return differsInOdds(cells[side], cells[1 - side]) ? `${figure} in most runs` : figure

@@ -72,7 +72,9 @@ describe('advice', () => {
     const world = { faults: [{ kind, node: 0 }], workload: { kind: 'admin', timeout } }
     const changes = changesOf(withWorld(read('health-check'), world))
     expect(changes.map((each) => each.set)).toEqual([set, { 'call.timeout': expect.any(Number) }])
-    expect(changes.map(gainOf)).toEqual(changes.map(() => expect.stringMatching(/fails after .* → \d/)))
+    expect(changes.map(gainOf)).toEqual(
+      changes.map(() => expect.stringMatching(/^Caller blocks: fails after .* → (up to )?\d/)),
+    )
   })
 
   test('a send() of 8 s gets a request timeout that fits, if its first broker does not respond', () => {

@@ -21,7 +21,7 @@ const SETUP = 'socket.connection.setup.timeout.ms'
 test.each([
   ['advice/brokers-replaced', { 'metadata.recovery.rebootstrap.trigger.ms': 30_000 }, /fails after 60 s → 30 s/],
   ['advice/full-buffer', { 'buffer.memory': 134_217_728 }, /^Failed sends: 1\d\d → 0/],
-  ['advice/two-data-centers', { zones: 3 }, /^Failed sends: 2\d\d → (0|\d+ in \d of \d\d runs)/],
+  ['advice/two-data-centers', { zones: 3 }, /^Failed sends: 2\d\d( in most runs)? → (0|\d+ in \d of \d\d runs)/],
   ['advice/frozen-broker-full-buffer', { 'request.timeout.ms': 10_000 }, /→/],
   ['advice/killed-during-patching', { replicas: 4 }, /^Writes stop for 7\d s → \d/],
   ['advice/no-broker-runs', { 'max.block.ms': 15_000 }, /fails after 60 s → fails after 15 s/],
