@@ -17,7 +17,7 @@ import { opensOnResults } from '../app/state/panels.ts'
 import { prepareRuns } from '../app/state/pictureRuns.ts'
 import { initLetterShortcuts, initTheme } from '../app/state/preferences.ts'
 import { firstResult, releaseWorker, runCurrentScenario, startWorker } from '../app/state/run.ts'
-import { isPresenting } from '../app/state/shownRoute.ts'
+import { shownRoute } from '../app/state/shownRoute.ts'
 import { appState, isReview } from '../app/state/state.ts'
 import { hidesFuture } from '../app/state/view/hiddenFuture.ts'
 import { loadFont } from '../app/styles/font.ts'
@@ -77,7 +77,7 @@ async function firstScreen(): Promise<ReactNode> {
   const hasResults = !embed && view.chosen.tab !== 'sweep' && opensOnResults(draft.scenario)
   await Promise.all([font, waitForFirstResult(), picture, hasResults && resultsPanel.load()])
   if (hidesFuture(appState())) await liveParts.load()
-  if (isPresenting()) await Promise.allSettled([presentScreen.load()])
+  if (shownRoute().screen === 'slides') await Promise.allSettled([presentScreen.load()])
   return embed ? <embed.default /> : <App />
 }
 

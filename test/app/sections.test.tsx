@@ -16,8 +16,6 @@ function chooseFromMenu(title: string): void {
 }
 
 test.each([
-  ['client', 'Steps and presenting'],
-
   ['replication', 'Real brokers'],
   ['replication', 'What each release promises'],
 ])('in the %s lab, "%s" is closed at first and opens from the search', async (lab, name) => {

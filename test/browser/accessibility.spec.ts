@@ -8,7 +8,6 @@ import {
   NEW,
   openExamples,
   openLab,
-  openSection,
   openSettings,
   pictured,
   settled,
@@ -49,7 +48,7 @@ test('at 3 sizes, axe finds no violation in either theme, nothing scrolls sidewa
   }
 })
 
-test('an error, an open fault, Events and the sections are accessible', async ({ page }) => {
+test('an error, an open fault and Events are accessible', async ({ page }) => {
   await openLab(page)
   await page.getByRole('textbox', { name: 'Setup timeout' }).fill('soon')
   await page.keyboard.press('Enter')
@@ -58,8 +57,7 @@ test('an error, an open fault, Events and the sections are accessible', async ({
   await inBothThemes(page, () => expectAccessible(page, '.side'))
   await page.getByRole('button', { name: 'Done' }).click()
   await page.getByRole('tab', { name: 'Events' }).click()
-  await openSection(page, 'Steps and presenting')
-  await inBothThemes(page, () => expectAccessible(page, '.sliders', '.side', '.sections'))
+  await inBothThemes(page, () => expectAccessible(page, '.sliders', '.side'))
 })
 
 test('the main menu, the presets, the help and all settings are accessible', async ({ page }) => {

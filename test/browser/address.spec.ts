@@ -84,17 +84,17 @@ test('the link beside a title opens its lesson, and each step has an address', a
   }
 })
 
-test('the slides can be edited, and the edited ones have addresses too', async ({ page, context }) => {
-  await openLab(page, 'offline-servers')
-  await page.getByRole('button', { name: 'Steps and presenting' }).click()
-  await page.getByRole('button', { name: 'Edit these slides' }).click()
-  await page.getByRole('textbox', { name: 'Sentence of step 2', exact: true }).fill('Our outage begins.')
-  await page.getByRole('button', { name: /^Present \d\d steps/ }).click()
+test('each slide of the shipped talk has an address', async ({ page, context }) => {
+  await openLab(page, 'learn')
+  await page.getByRole('link', { name: /timeouts in 20 minutes/ }).click()
+  await page.getByRole('button', { name: 'Present' }).click()
   await page.getByRole('button', { name: 'Next', exact: true }).click()
-  await expect(page).toHaveURL(/\/slide\/2$/)
+  await expect(page).toHaveURL(/#talk\/timeouts\/slide\/2$/)
   const other = await openOther(context)
   await other.goto(page.url())
-  await expect(other.getByText('Our outage begins.')).toBeVisible()
+  await expect(other.getByText('A stopped broker refuses a connection at once.')).toBeVisible()
+  await other.goto(page.url().replace(/2$/, '6'))
+  await expect(other.locator('h1')).toHaveText(/The record fails after 120.s/)
 })
 
 for (const document of DOCUMENTS)

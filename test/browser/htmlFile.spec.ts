@@ -4,15 +4,18 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { readFileSync, statSync, writeFileSync } from 'node:fs'
 import { pathToFileURL } from 'node:url'
 import { expect, test } from '@playwright/test'
-import { sampledInputs } from '../support/sample.ts'
+import fc from 'fast-check'
+import { encodeTalk } from '../../src/base/talk/link.ts'
+import { SEED } from '../support/propertySeed.ts'
+import { sampledInputs, sampledRuns } from '../support/sample.ts'
 import {
   chooseFromShare,
+  copyFromShare,
   dropFile,
   expectAccessible,
   headline,
   holdTrials,
   openLab,
-  openSection,
   openSettings,
   pictured,
   tested,
@@ -83,17 +86,81 @@ for (const [link, label, value] of sampledInputs([
     expect(file.problems).toEqual([])
   })
 
+const ADDRESSES = [
+  'offline-servers',
+  'kip-19/4',
+  'c1.frozen.1',
+  'short-fetch-timeout',
+  'learn/consumer',
+  'kafka-1555/3',
+]
+const caption = fc.constantFrom(undefined, 'Größe', '</script><img src=x onerror=alert(1)> "$&"')
+const talks = fc.sample(
+  fc.array(fc.record({ address: fc.constantFrom(...ADDRESSES), caption }), { minLength: 3, maxLength: 4 }),
+  {
+    numRuns: sampledRuns(10),
+    seed: SEED,
+  },
+)
+
+for (const [index, slides] of talks.entries())
+  test(`the link and the file of talk ${index + 1} give the same slides in a new browser`, async ({
+    page,
+    browser,
+  }) => {
+    const talk = { title: '</title>A talk', slides: [{ heading: '<b>Start', text: 'One\n<i>Two' }, ...slides] }
+    await openLab(page, `talk/${encodeTalk(talk)}`)
+    await page.getByRole('button', { name: 'Copy and change' }).click()
+    await expect(page).toHaveURL(/#talk$/)
+    await page.reload()
+    const link = await copyFromShare(page, 'Copy link')
+    const path = await download(page, 'Download HTML file')
+    const expected = await readSlides(page)
+    expect(expected[0]).toEqual(['<b>Start', 'One<i>Two'])
+    for (const [n, { caption = '' }] of slides.entries()) expect(expected[n + 1][0]).toContain(caption)
+
+    const linked = await (await browser.newContext()).newPage()
+    await linked.goto(link)
+    expect(await readSlides(linked)).toEqual(expected)
+    const file = await openFromDisk(browser, path)
+    await expect(file.page).toHaveTitle(/<\/title>A talk/)
+    expect(await readSlides(file.page)).toEqual(expected)
+    expect(file.problems).toEqual([])
+
+    await openLab(page)
+    await dropFile(page, 'body', 'talk.html', readFileSync(path, 'utf8'))
+    await expect(headline(page)).toHaveText(talk.title)
+  })
+
+/** Presents the talk that is listed, and returns the words and the results of each slide. */
+async function readSlides(page) {
+  await page.locator('.talk-slides').waitFor()
+  const count = await page.locator('.talk-slides > li').count()
+  await page.getByRole('button', { name: 'Show slide 1', exact: true }).click()
+  const slides = []
+  for (let number = 1; number <= count; number++) {
+    await expect(page.locator('.present > .step-buttons')).toContainText(`${number} of ${count}`)
+    await expect(headline(page)).not.toBeEmpty()
+    const picture = page.locator('.talk-lines, .present :is(.band h3, .timeline-tick)')
+    await picture.first().waitFor({ state: 'attached' })
+    slides.push(await page.locator('.present-words, .talk-lines, .present .band h3').allTextContents())
+    await page.keyboard.press('ArrowRight')
+  }
+  return slides
+}
+
 test('a file is saved again with its view and steps, and their text stays text', async ({ page, browser }) => {
   const text = '</script><!-- <img src=x onerror=alert(1)> $& </title>'
-  const scenario = JSON.stringify({ ...JSON.parse(command('scenario', 'two-dead-of-three')), title: text })
+  const scenario = JSON.stringify({
+    ...JSON.parse(command('scenario', 'two-dead-of-three')),
+    title: text,
+    steps: [{ text }],
+  })
   const first = test.info().outputPath('first.html')
   writeFileSync(first, command('run', scenario, '--format', 'html', '--quick', '--base', 'https://example.org/lab/'))
 
   const file = await openFromDisk(browser, first)
   await file.page.getByRole('tab', { name: 'Cluster' }).click()
-  const steps = await openSection(file.page, 'Steps and presenting')
-  await steps.getByRole('textbox').fill(text)
-  await steps.getByRole('button', { name: 'Add step' }).click()
   await tested(file.page)
   const second = await download(file.page, 'Download HTML file')
 

@@ -1,5 +1,6 @@
+import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
-import { copyFromShare, expectAccessible, holdTrials, openLab, openSection } from './lab.ts'
+import { chooseFromMenu, chooseFromShare, expectAccessible, holdTrials, openLab, tested } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 test.use({ reducedMotion: 'reduce' })
@@ -121,27 +122,39 @@ test('a lesson is presented by keys, with large text', async ({ page }) => {
   await expect(page.getByRole('banner')).toBeVisible()
 })
 
-test('own steps travel in the link, and their text stays text', async ({ page }) => {
-  await holdTrials({ page })
-  await openLab(page)
-  const section = await openSection(page, 'Steps and presenting')
-  const sentences = ['<img src=x> & *this*', 'Delete me', 'The cluster']
-  for (const sentence of sentences) {
-    if (sentence === 'The cluster') await page.getByRole('tab', { name: 'Cluster' }).click()
-    await section.getByRole('textbox').last().fill(sentence)
-    await button(section, 'Add step').click()
-  }
-  await button(section, 'Delete step 2').click()
-  await expectAccessible(page, '#presenting')
+const COMPARISON =
+  'c1.e.copies.2&v1.name=Today&v2.name=Proposal&v2.enable.idempotence=true&measure=duplicates&preset=new.0279d1cb'
 
-  await openLab(page, (await copyFromShare(page, 'Copy link')).split('#')[1])
-  await button(page, 'Present 2 steps').click()
-  await expect(page.locator('.present-text')).toHaveText(sentences[0])
-  await expect(page.locator('.cluster')).toBeHidden()
-  await page.keyboard.press('PageDown')
-  await expect(page.locator('.present-text')).toHaveText('The cluster')
-  await expect(page.locator('.cluster')).toBeVisible()
+test('a talk is collected, captioned, presented, printed and written as Markdown', async ({ page }) => {
+  await openLab(page, COMPARISON)
+  await tested(page)
+  await chooseFromMenu(page, 'Add to talk')
+  await expect(page.getByText('Added as slide 1.')).toBeVisible()
+  await button(page, 'Learn').click()
+  await button(page, 'Add to talk').click()
+  await expect(page.getByText('Added as slide 2.')).toBeVisible()
+  await page.getByRole('link', { name: 'Open your talk' }).click()
+  const caption = '<img src=x> & *this*'
+  await page.getByRole('textbox', { name: 'Caption of slide 1' }).fill(caption)
+  await button(page, 'Add a text slide').click()
+  await page.keyboard.type('The end')
   await expectAccessible(page)
+
+  const download = page.waitForEvent('download')
+  await chooseFromShare(page, 'Download Markdown')
+  const markdown = readFileSync(await (await download).path(), 'utf8')
+  expect(markdown).toMatch(/\\<img src=x\\>.*\*\*Gain:\*\*.*\| Situation \|.*The record fails after 120.*# The end/s)
+  await page.evaluate(() => Object.assign(window, { print: () => undefined }))
+  await chooseFromShare(page, 'Print all slides')
+  await expect(page.locator('.printed-slides > img')).toHaveCount(3)
+
+  await button(page, 'Present').click()
+  await expect(page.locator('.present-own')).toHaveText(caption)
+  await tested(page)
+  await expect(page.getByRole('table', { name: 'Outcomes' })).toBeVisible()
+  await expectAccessible(page)
+  await page.keyboard.press('PageDown')
+  await expect(page.getByRole('slider', { name: 'delivery.timeout.ms timer' })).toBeVisible()
 })
 
 test('a scenario without steps is presented in large text, with its answer last', async ({ page }) => {

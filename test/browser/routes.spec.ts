@@ -4,9 +4,10 @@
 import { readFileSync } from 'node:fs'
 import { expect } from '@playwright/test'
 import { uniform } from '../../src/base/core/random.ts'
+import { decodeTalk } from '../../src/base/talk/link.ts'
 import { SEED } from '../support/propertySeed.ts'
 import { sampledRuns } from '../support/sample.ts'
-import { copyFromShare, headline, holdTrials, openLab, openSection, pictured, tested } from './lab.ts'
+import { copyFromShare, headline, holdTrials, openLab, tested } from './lab.ts'
 import { test } from './sharedTab.ts'
 
 const STEPS = 8
@@ -166,28 +167,32 @@ test('the image of a slide names the state that has just begun, as the slide doe
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('Open, but broker 1 does not respond')
 })
 
-test('a talk stays the same until the user changes its slides, and they can be moved', async ({ page }) => {
-  async function readTalk() {
-    await page.getByRole('button', { name: /^Present/ }).click()
-    const slides = []
-    for (let isLast = false; !isLast; await page.keyboard.press('ArrowRight')) {
-      await expect(page.locator('.present .step-buttons')).toContainText(`${slides.length + 1} of`)
-      await pictured(page)
-      slides.push(
-        await page.locator('.present-words, .timelines-lanes .timeline-group, .present-verdicts').allTextContents(),
-      )
-      isLast = (await button(page, 'Next').getAttribute('aria-disabled')) === 'true'
-    }
-    await button(page, 'Exit').click()
-    return slides
-  }
-  await openLab(page, 'kip-19')
-  const automatic = await readTalk()
-  await openSection(page, 'Steps and presenting')
-  await button(page, 'Edit these slides').click()
-  await expect(button(page, 'Undo')).toHaveCount(0)
-  await button(page, 'Move step 3 up').click()
-  expect(await readTalk()).toEqual(automatic.toSpliced(1, 2, automatic[2], automatic[1]))
+test('the step of a lesson is stored as what it shows, and its words give way to other values', async ({ page }) => {
+  await openLab(page, 'learn/connecting/4')
+  await expect(page.locator('.lesson-text')).not.toBeEmpty()
+  const words = await page.locator('.lesson-text').textContent()
+  await button(page, 'Add to talk').click()
+  await page.getByRole('link', { name: 'Open your talk' }).click()
+  const link = await copyFromShare(page, 'Copy link')
+  expect(decodeTalk(link.split('#talk/')[1]).talk.slides.at(-1).address).toMatch(/^c1\./)
+  await page
+    .getByRole('button', { name: /^Show slide/ })
+    .last()
+    .click()
+  await expect(headline(page)).toHaveText(words)
+  await button(page, 'Sliders').click()
+  await page.getByRole('textbox', { name: 'Latency' }).fill('20')
+  await page.keyboard.press('Enter')
+  await expect(headline(page)).toHaveText(/waits \d+.ms/)
+})
+
+test('a presented lesson can be exported', async ({ page }) => {
+  await openLab(page, 'learn/connecting/4')
+  await button(page, 'Present').click()
+  await button(page, 'Export').click()
+  const download = page.waitForEvent('download')
+  await page.getByRole('button', { name: 'Download this slide as SVG' }).click()
+  expect(readFileSync(await (await download).path(), 'utf8')).toMatch(/TCP is up.*CHECKING_API_VERSIONS/s)
 })
 
 test('a look at Choose a timeout leaves the review and the comparison as they were', async ({ page }) => {

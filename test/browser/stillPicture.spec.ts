@@ -1,20 +1,10 @@
 // After an edit, only its consequences move.
 
 import { expect } from '@playwright/test'
+import { encode } from '../../src/base/scenario/link/link.ts'
 import { sampledInputs } from '../support/sample.ts'
 import { drag, enter, linkedScenario, placesOf } from './gestures.ts'
-import {
-  copyFromShare,
-  headline,
-  holdTrials,
-  openLab,
-  openSection,
-  openSettings,
-  pictured,
-  reopen,
-  result,
-  settled,
-} from './lab.ts'
+import { copyFromShare, headline, holdTrials, openLab, openSettings, pictured, reopen, result, settled } from './lab.ts'
 import { boxOf, expectBandsFit, expectNoHorizontalScroll, overlappingTextsOf } from './measure.ts'
 import { test } from './sharedTab.ts'
 
@@ -135,15 +125,19 @@ test('a length that the user has typed stays, also for the recipient of the link
   await expect(headline(page)).toContainText('at least 280 s')
 })
 
-test('steps are edited in place and share an axis, and an edit in Present lasts for its step', async ({ page }) => {
+test('stored steps share an axis, and an edit in Present lasts only for those with its values', async ({ page }) => {
   await openLab(page, 'c1.frozen.1')
-  const steps = await openSection(page, 'Steps and presenting')
-  await steps.getByRole('button', { name: 'Add step' }).click()
+  const first = linkedScenario(page)
   await enter(page, 'Request timeout', '60 s')
-  await steps.getByRole('button', { name: 'Add step' }).click()
-  await steps.getByRole('textbox', { name: 'Sentence of step 1' }).pressSequentially('The default')
-  await expect.poll(() => linkedScenario(page).steps?.[0].text).toBe('The default')
-  await reopen(page)
+  await expect.poll(() => encode(linkedScenario(page))).not.toBe(encode(first))
+  const { view: _, ...second } = linkedScenario(page)
+  const steps = [first, second].map((scenario, n) => ({
+    text: `Step ${n}`,
+    values: encode(scenario).slice('c1.'.length),
+    view: { from: 0, to: 50_000 * (n + 1) },
+    sharesAxis: true,
+  }))
+  await openLab(page, encode({ ...second, steps }))
   await page.getByRole('button', { name: 'Present 2 steps' }).click()
   await expect(result(page, 'a freeze')).toContainText('31 s')
   await settled(page)

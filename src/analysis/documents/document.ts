@@ -60,6 +60,9 @@ export type KafkaDocument = {
   /** `KIP-601`, `KAFKA-1555`. */
   readonly number: string
   readonly title: string
+  /** What it proposed and what Kafka has shipped, in a few sentences that name the settings. */
+  readonly proposed: string
+  readonly shipped: string
   /** The name of the lab that has its presets. */
   readonly lab: string
   /** The id of the preset with the document's main example. */

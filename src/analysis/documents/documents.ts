@@ -39,9 +39,11 @@ export function exampleAt(address: DocumentAddress): Decoded {
   const claim = entry?.claims[index]
   if (claim) return { scenario: scenarioOfClaim(entry, claim, claimResults[addressOfClaim(number, index)].moment) }
   const scenario = entry && labOf(entry).presets.find((preset) => preset.id === entry.example)?.scenario
-  return scenario
-    ? { scenario }
-    : {
-        problem: `The claims of ${number} are not tested here. Choose one of these documents: ${formatList(documents.map((each) => each.number))}.`,
-      }
+  if (!entry || !scenario) {
+    const numbers = formatList(documents.map((each) => each.number))
+    return { problem: `The claims of ${number} are not tested here. Choose one of these documents: ${numbers}.` }
+  }
+  if (place === undefined) return { scenario }
+  const what = `${number} has no claim ${place}, so its main example was opened instead.`
+  return { scenario, warnings: [{ path: '', what, hint: `Choose one of its ${entry.claims.length} claims.` }] }
 }

@@ -7,6 +7,10 @@ const LAG_MAX = 'replica.lag.max.messages'
 export const kafka1555: KafkaDocument = {
   number: 'KAFKA-1555',
   title: 'Strong consistency with reasonable availability',
+  proposed:
+    'A partition should accept writes while one of three brokers is down, and should keep its acknowledged records if two are down.',
+  shipped:
+    'Kafka 0.8.2 added min.insync.replicas. With acks=all, the leader rejects a write while fewer replicas than that are in sync.',
   lab: 'replication',
   example: 'before-and-after-min-isr',
   lesson: 'acknowledgment',

@@ -17,6 +17,9 @@ const REPEATS = `The leader repeats BeginQuorumEpoch to a follower that has not 
 export const kip1236: KafkaDocument = {
   number: 'KIP-1236',
   title: 'A minimum for the quorum’s fetch timeout',
+  proposed:
+    'controller.quorum.fetch.timeout.ms should have a minimum of 1000 ms. A leader can hold a Fetch for 500 ms, so a shorter timeout can make healthy followers start elections.',
+  shipped: 'The minimum is unreleased: no release up to Kafka 4.4 has it. The default of the setting is 2000 ms.',
   lab: 'quorum',
   example: 'fetch-timeout-and-records',
   lesson: 'quorum',

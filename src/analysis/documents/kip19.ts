@@ -5,6 +5,10 @@ import type { KafkaDocument } from './document.ts'
 export const kip19: KafkaDocument = {
   number: 'KIP-19',
   title: 'Add a request timeout to NetworkClient',
+  proposed:
+    'The client should give up on a request after request.timeout.ms, instead of waiting for TCP, and send it again if it has a retry left.',
+  shipped:
+    'Kafka 0.9 added that timeout, and closes the connection when it expires. Since Kafka 2.1, delivery.timeout.ms limits all attempts for a record together (KIP-91).',
   lab: 'requests',
   example: 'unanswered-request',
   lesson: 'request-timeout',

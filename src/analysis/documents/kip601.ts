@@ -35,6 +35,10 @@ const METADATA_WAITS = `With a setup timeout of {v1.${DRAFT_KEY}}, metadata arri
 export const kip601: KafkaDocument = {
   number: 'KIP-601',
   title: 'Configurable socket connection timeout in NetworkClient',
+  proposed:
+    'The client should give up on a connection attempt after 10 s, instead of waiting for the kernel, and then try another broker.',
+  shipped:
+    'Kafka 2.7 added socket.connection.setup.timeout.ms, with a default of 10 s. The timeout doubles after each failure, up to socket.connection.setup.timeout.max.ms.',
   lab: 'client',
   example: 'offline-servers',
   lesson: 'connecting',

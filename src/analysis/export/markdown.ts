@@ -30,10 +30,10 @@ import { blocksToMarkdown, inlineTargets } from './document/markdown.ts'
 import type { Snapshot } from './snapshot.ts'
 import { differenceRowsOf, type Summary, summaryOf } from './summary.ts'
 
-/** GitHub Flavored Markdown. Titles and names are shown as they were typed. */
-export function toMarkdownCard(snapshot: Snapshot): string {
+/** GitHub Flavored Markdown. Titles and names are shown as they were typed. `title` replaces that of the scenario. */
+export function toMarkdownCard(snapshot: Snapshot, title?: string): string {
   const { url, date } = snapshot
-  const summary = summaryOf(snapshot)
+  const summary = { ...summaryOf(snapshot), ...(title && { title }) }
   const answer = answerOfAllVariants(snapshot)
   const advice = snapshot.advice?.[0] ?? []
   const caveats = summary.notes.filter((note) => note.id === COVERAGE || isCaveat(note)).map(({ text }) => text)

@@ -79,8 +79,8 @@ export function automaticStepsOf(run: ShownRun, { compared, tab: opened, range: 
   const told = variants.flatMap((variant, n) => {
     const instants = events[n].map(({ at }) => at)
     const resultEndAt = extentOf(run, variant, measure)?.to ?? range.to
-    const eventRange = kept ? range : zoomToStory(run, range, instants)
-    const resultRange = kept ? range : zoomToStory(run, range, [...instants, resultEndAt])
+    const eventRange = zoomToStory(run, range, instants, kept !== undefined)
+    const resultRange = zoomToStory(run, range, [...instants, resultEndAt], kept !== undefined)
     return momentsOf(run, variant, events[n], resultRange).map((moment, position) => ({
       ...moment,
       variant,
@@ -122,10 +122,13 @@ function momentsOf(run: ShownRun, variant: number, steps: readonly ToldEvent[], 
 
 /** A zoomed axis is this many times as long as the story, which leaves room for the labels after it. */
 const ZOOM_ROOM_FACTOR = 1.5
+/** An axis that edits have kept shows what they change, but only while the story fills this much of it. */
+const LEAST_SHARE_OF_KEPT_AXIS = 0.1
 
 /** Returns the start of the range that has a variant's story. All its events share it, so that the axis stays still. */
-function zoomToStory(run: ShownRun, range: Range, instants: readonly number[]): Range {
+function zoomToStory(run: ShownRun, range: Range, instants: readonly number[], isKept: boolean): Range {
   const lastAt = Math.max(range.from, ...instants)
+  if (isKept && lastAt - range.from >= LEAST_SHARE_OF_KEPT_AXIS * lengthOf(range)) return range
   if (lastAt === range.from || isStepBased(run.scenario)) return range
   const to = Math.ceil(range.from + ZOOM_ROOM_FACTOR * (lastAt - range.from))
   return { from: range.from, to: Math.min(to, range.to) }

@@ -1,5 +1,7 @@
 import { useMemo } from 'react'
+import type { DocumentAddress } from '../../analysis/documents/address.ts'
 import type { LeadingClaim } from '../../analysis/export/snapshot.ts'
+import type { Compared } from '../../analysis/results/result.ts'
 import { isUnchangedPreset, sourcePresetOf } from '../../base/scenario/findPreset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { OnDemand, useOnDemand } from '../controls/useOnDemand.ts'
@@ -33,13 +35,18 @@ export function useOpenClaim(): OpenClaim | undefined {
 
 /** Returns the claim that is the heading of the page, for its slides and its exports. */
 export function findLeadingClaim(): LeadingClaim | undefined {
-  const { claim } = labRoute()
   const { draft, view } = withoutSlides(appState())
-  const shown = {
-    preset: sourcePresetOf(draft.scenario)?.id,
-    isEdited: isEditedExample(draft.scenario),
-    compared: view.chosen.compared,
-    variantCount: draft.scenario.variants.length,
-  }
-  return claim && openClaims.loaded?.openClaimOf(claim, shown)?.heading?.lead
+  return leadingClaimOf(labRoute().claim, draft.scenario, view.chosen.compared)
+}
+
+/** Returns a claim with its verdict, unless that is not about this scenario and these variants. `openClaims` must be loaded. */
+export function leadingClaimOf(
+  claim: DocumentAddress | undefined,
+  scenario: Scenario,
+  compared: Compared | undefined,
+): LeadingClaim | undefined {
+  if (!claim) return undefined
+  const preset = sourcePresetOf(scenario)?.id
+  const shown = { preset, isEdited: isEditedExample(scenario), compared, variantCount: scenario.variants.length }
+  return openClaims.loaded?.openClaimOf(claim, shown)?.heading?.lead
 }

@@ -11,6 +11,7 @@ import { startPresenting } from '../state/presentation.ts'
 import { hasScenario } from '../state/route.ts'
 import { coveredRoute, useRoute } from '../state/shownRoute.ts'
 import { isReview, useAppState } from '../state/state.ts'
+import { AddToTalk, addShownScreen } from '../talk/AddToTalk.tsx'
 import { Destinations } from './Destinations.tsx'
 import { HeaderActionsSlot } from './HeaderActions.tsx'
 import Share, { ShareNote } from './Share.tsx'
@@ -40,6 +41,7 @@ export function Header() {
             {(close) => <NewChoices close={close} />}
           </Menu>
         </Lazy>
+        {isLab && <AddToTalk add={addShownScreen} />}
         {isLab && (
           <button type="button" className="open-present" onClick={startPresenting}>
             {steps > 0 ? `Present ${formatCount(steps, 'step')}` : 'Present'}
@@ -88,6 +90,7 @@ function MainMenu({ close, isLab }: { readonly close: () => void; readonly isLab
   return (
     <>
       {isLab && isHidden('.open-present') && item('Present', startPresenting)}
+      {isLab && isHidden('.add-to-talk') && item('Add to talk', addShownScreen)}
       {(isLab ? menuDestinations : []).map(({ title, open }) => item(title, open))}
       {item(theme === 'dark' ? 'Light theme' : 'Dark theme', toggleTheme)}
     </>

@@ -35,5 +35,19 @@ export function ShareNote() {
     const timer = setTimeout(() => setShareStatus(undefined), CONFIRMED_MS)
     return () => clearTimeout(timer)
   }, [status])
-  return <div role="status">{status && <p className="share-note">{status.text}</p>}</div>
+  return (
+    <div role="status">
+      {status && (
+        <p className="share-note">
+          {status.text}
+          {status.isOfTalk && (
+            <>
+              {' '}
+              <a href="#talk">Open your talk</a>
+            </>
+          )}
+        </p>
+      )}
+    </div>
+  )
 }

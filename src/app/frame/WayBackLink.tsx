@@ -1,4 +1,4 @@
-import { navigateToCourse, navigateToScenario, navigateToScreen } from '../state/addressBar.ts'
+import { navigateToCourse, navigateToScenario, navigateToScreen, navigateToTalk } from '../state/addressBar.ts'
 import { readKeptScenario } from '../state/keptScreen.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import { readWithLab } from '../state/loadPage.ts'
@@ -7,7 +7,7 @@ import { setAppState } from '../state/state.ts'
 import { selectTimer } from '../state/view/selectedTimer.ts'
 import { useWayBack, type WayBack } from '../state/wayBack.ts'
 
-/** Leads to the lesson, the review, the pasted text or the timer from which the scenario was opened. */
+/** Leads to the lesson, the talk, the review, the pasted text or the timer from which the scenario was opened. */
 export function WayBackLink() {
   const way = useWayBack()
   if (!way) return null
@@ -22,6 +22,7 @@ export function WayBackLink() {
 
 async function follow(way: WayBack): Promise<void> {
   if (way.page === 'learn') return navigateToCourse(way.address)
+  if (way.page === 'talk') return navigateToTalk(way.talk)
   if (way.page === 'check') return navigateToScreen('check')
   const read = await readWithLab(() => readKeptScenario(way.system))
   if ('problem' in read) return setAppState({ notice: { kind: 'link', what: read.problem } })

@@ -11,7 +11,6 @@ import { lazy, useEffect, useMemo, useRef, useState } from 'react'
 import { addressOf, lessons } from '../../analysis/learn/course.ts'
 import {
   instantOf,
-  isAboutWholeRun,
   type Lesson,
   type LessonStep,
   leadsToQuestion,
@@ -31,15 +30,16 @@ import './lesson.css'
 import { usePresenting, useStepKeys } from '../present/presenting.ts'
 import { navigateToCourse, navigateToScenario } from '../state/addressBar.ts'
 import { recordProgress } from '../state/course.ts'
-import { writeQuestion } from '../state/view/question.ts'
+import { AddToTalk, withTalk } from '../talk/AddToTalk.tsx'
 import { LessonText } from './LessonText.tsx'
 import { LessonTimeline } from './LessonTimeline.tsx'
 import { PredictionView, SKIPPED } from './PredictionView.tsx'
 import { Stage } from './Stage.tsx'
-import { questionOfStep } from './stageView.ts'
+import { questionOfStep, viewOfStep } from './stageView.ts'
 import { TaskView } from './TaskView.tsx'
 import { useAttempt, useTaskValues, withTaskValues } from './useAttempt.ts'
 
+const LessonExport = lazy(() => import('../talk/LessonExport.tsx'))
 const LessonSides = lazy(() => import('./LessonSides.tsx'))
 
 /** `step` is the index of the step that the page's address names. */
@@ -107,12 +107,12 @@ export function LessonView({ lesson, step: wantedIndex }: Props) {
   const endAt = source && instantOf(endMoment, source)
   const playsRun = !step.task && !step.sides
 
+  const slide = source && drawnRun && { lesson, step, source, isAnswered, view: viewOfStep(step, drawnRun, endAt) }
+  const addToTalk = (): void => slide && withTalk(({ addLessonStep }) => addLessonStep(slide))
+
   function openInLab(): void {
     if (!drawnRun) return
-    // A step about the whole run opens on the timeline with the same lanes. Any other opens in the Cluster tab at its
-    // moment.
-    const view = isAboutWholeRun(step) ? writeQuestion(drawnRun) : { tab: 'cluster' as const, playhead: endAt ?? 0 }
-    const scenario = { ...drawnRun.scenario, title: lesson.title, view }
+    const scenario = { ...drawnRun.scenario, title: lesson.title, view: viewOfStep(step, drawnRun, endAt) }
     const opened = step.sides ? withBothSides(withTaskValues(scenario, taskValues.valid), step.sides) : scenario
     const label = `Lesson ${lessonNumber}, step ${index + 1}`
     void navigateToScenario(opened, { wayBack: { page: 'learn', label, address: addressOf(lesson, index) } })
@@ -147,7 +147,14 @@ export function LessonView({ lesson, step: wantedIndex }: Props) {
           <button type="button" disabled={!playsRun} onClick={() => setReplayCount(replayCount + 1)}>
             Replay
           </button>
-          <button type="button" className="last" onClick={isPresenting ? stopPresenting : startPresenting}>
+          <span className="last" />
+          {isPresenting && <AddToTalk add={addToTalk} />}
+          {isPresenting && slide && (
+            <Lazy>
+              <LessonExport shown={slide} />
+            </Lazy>
+          )}
+          <button type="button" onClick={isPresenting ? stopPresenting : startPresenting}>
             {isPresenting ? 'Exit' : 'Present'}
           </button>
         </div>
@@ -175,6 +182,7 @@ export function LessonView({ lesson, step: wantedIndex }: Props) {
             <button type="button" className="link" disabled={!drawnRun} onClick={openInLab}>
               Open in the lab
             </button>
+            <AddToTalk add={addToTalk} className="link" />
             <CopyButton
               label={`Copy the link to step ${index + 1} of ${steps.length}`}
               text={() => urlOf(addressOf(lesson, index))}

@@ -14,6 +14,21 @@ export function Overview({ address }: { readonly address: string }) {
   return (
     <main className="overview" tabIndex={-1}>
       <section>
+        <h2>Talks</h2>
+        <ul className="overview-lessons">
+          <li>
+            <a className="card" href="#talk/timeouts">
+              <strong>Kafka’s timeouts in 20 minutes</strong>
+              <small>From the kernel’s limits to what you should set today</small>
+            </a>
+          </li>
+          <li>
+            <a className="card" href="#talk">
+              <strong>Your talk</strong>
+              <small>Collect slides from any screen, and present them</small>
+            </a>
+          </li>
+        </ul>
         <h2>
           Lessons <small>about 5 minutes each</small>
         </h2>

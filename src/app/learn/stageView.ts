@@ -10,12 +10,14 @@ import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
 import { nameOfMessage } from '../../analysis/results/sequence.ts'
 import { isStepBased } from '../../analysis/results/text/instantText.ts'
 import { type Lane, tones } from '../../base/core/lanes/lane.ts'
+import type { View } from '../../base/scenario/declared/view.ts'
 import { labOf } from '../../base/scenario/labs.ts'
 import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
 import type { CardRow } from '../../drawing/cluster/card.ts'
 import type { ClusterMessage } from '../../drawing/cluster/cluster.ts'
 import type { ClusterState, createClusterStateReader, ShownNode } from '../../drawing/cluster/state.ts'
 import type { StoredRun } from '../state/state.ts'
+import { writeQuestion } from '../state/view/question.ts'
 import { buildStrip } from '../timeline/strip.ts'
 
 type Strip = ReturnType<typeof buildStrip>
@@ -32,6 +34,14 @@ export function questionOfStep(lesson: Lesson, step: LessonStep): PictureQuestio
   if (step.figure) return { ...question, timers: step.figure.timers.slice(-MAX_QUESTION_TIMERS) }
   if (isAboutWholeRun(step)) return question
   return { ...question, timers: step.lanes ?? [] }
+}
+
+/**
+ * Returns the view in which the lab or a slide draws a step. One about the whole run has the timeline with the same lanes.
+ * Any other has the Cluster tab at the instant `at`.
+ */
+export function viewOfStep(step: LessonStep, run: StoredRun, at = 0): View {
+  return isAboutWholeRun(step) ? writeQuestion(run) : { tab: 'cluster', playhead: at }
 }
 
 /** Returns the ids of the timers in a step's figure, and of the highlighted one. The answer to a prediction adds its timer. */

@@ -1,20 +1,23 @@
 import { useLayoutEffect, useMemo, useState } from 'react'
-import type { VerdictSlide } from '../../analysis/documents/verdictSlide.ts'
-import { verdictSlideOf } from '../../analysis/documents/verdictSlide.ts'
-import { type AutomaticStep, automaticStepsOf, indexOfPlace } from '../../analysis/present/automaticSteps.ts'
-import type { Compared } from '../../analysis/results/result.ts'
+import { listClosingSlides, slideOfClaim, type VerdictSlide } from '../../analysis/documents/verdictSlide.ts'
+import { type AutomaticStep, indexOfPlace } from '../../analysis/present/automaticSteps.ts'
+import { slideOfStep } from '../../analysis/talk/runSlide.ts'
+import { shownTitle } from '../../base/scenario/shownTitle.ts'
+import type { AddressSlide } from '../../base/talk/talk.ts'
 import { toVerdictSlide } from '../../drawing/image/slide/verdicts.ts'
-import type { SvgImage } from '../../drawing/image/svg.ts'
-import { changeSlides, firstSlideOf } from '../state/presentation.ts'
+import { findLeadingClaim } from '../documents/useOpenClaim.ts'
+import { changeSlidesTab, namedSlide } from '../state/presentation.ts'
+import { withoutSlides } from '../state/presentedState.ts'
 import { comparedIn } from '../state/results.ts'
+import { labRoute } from '../state/shownRoute.ts'
 import { appState, isDrag, type StoredRun, useAppState } from '../state/state.ts'
-import { visibleRange } from '../state/view/view.ts'
-import type { SlideImages } from './ExportMenu.tsx'
+import { addSlides } from '../talk/addSlides.ts'
+import { findRunKeys, slideOfState, toAddressSlide } from '../talk/shownSlide.ts'
+import type { SlideActions } from './ExportMenu.tsx'
 import { Slide } from './Slide.tsx'
-import { findClaimSlide, SlideWords } from './SlideWords.tsx'
-import { withSentMessages } from './sentMessages.ts'
-import { beginAutomaticSteps, showAutomaticStep } from './showAutomaticStep.ts'
-import { drawEachStep, drawStep } from './slideImage.ts'
+import { SlideWords, wordsOf } from './SlideWords.tsx'
+import { beginAutomaticSteps, listAutomaticSteps, showAutomaticStep } from './showAutomaticStep.ts'
+import { drawEachStep, drawStep, type SlideOptions } from './slideImage.ts'
 import { Verdicts } from './Verdicts.tsx'
 import type { PictureTab } from './ViewSwitch.tsx'
 
@@ -27,23 +30,17 @@ type Place = AutomaticStep & { readonly isSwitched?: true }
 /** The steps of the current run. An edit lasts until the presentation ends, and the steps follow it. */
 export function AutomaticSteps({ run }: { readonly run: StoredRun }) {
   const [tab, setTab] = useState(() => appState().view.chosen.tab)
-  const [claimSlide] = useState(findClaimSlide)
-  const [verdictSlide] = useState(() => verdictSlideOf(run.scenario))
+  const [opening] = useState(listOpeningSlides)
+  const [closing] = useState(() => listClosingSlides(run.scenario))
   const compared = useAppState((state) => comparedIn(run, state.view.chosen.compared))
-  const steps = useSteps(run, compared, tab)
-  const firstStepIndex = claimSlide ? 1 : 0
-  const count = firstStepIndex + steps.length + (verdictSlide ? 1 : 0)
-  const findList = (slide: number): VerdictSlide | undefined => {
-    if (slide < firstStepIndex) return claimSlide
-    return slide >= firstStepIndex + steps.length ? verdictSlide : undefined
-  }
+  const steps = useMemo(() => listAutomaticSteps(run, compared, tab), [run, compared, tab])
+  const slides = [...opening, ...steps, ...closing]
 
-  const [firstIndex] = useState(() => firstSlideOf(count))
-  const [place, setPlace] = useState<Place>(steps[firstIndex - firstStepIndex] ?? steps[0])
-  const [verdicts, setVerdicts] = useState(findList(firstIndex))
+  const [first] = useState(() => slides[Math.min(namedSlide(), slides.length - 1)])
+  const [place, setPlace] = useState<Place>(isList(first) ? steps[0] : first)
+  const [verdicts, setVerdicts] = useState(isList(first) ? first : undefined)
   const stepIndex = indexOfPlace(steps, place)
-  const listIndex = verdicts === claimSlide ? 0 : count - 1
-  const index = verdicts ? listIndex : firstStepIndex + stepIndex
+  const index = verdicts ? slides.indexOf(verdicts) : opening.length + stepIndex
 
   const step = steps[stepIndex]
   const shown = useMemo(() => chooseShownStep(step, place), [step, place])
@@ -52,44 +49,58 @@ export function AutomaticSteps({ run }: { readonly run: StoredRun }) {
   useLayoutEffect(() => showAutomaticStep(shown, { holdsAxis }), [shown, holdsAxis])
 
   const goTo = (to: number): void => {
-    setVerdicts(findList(to))
-    if (!findList(to)) setPlace(steps[to - firstStepIndex])
+    const slide = slides[to]
+    setVerdicts(isList(slide) ? slide : undefined)
+    if (!isList(slide)) setPlace(slide)
   }
   const switchTo = (chosen: PictureTab): void => {
     setTab(chosen)
-    changeSlides({ tab: chosen ?? 'timeline' })
+    changeSlidesTab(chosen ?? 'timeline')
     // Only Cluster can play a running system.
     setPlace({ ...step, kind: step.kind === 'live' ? 'situation' : step.kind, tab: chosen, isSwitched: true })
   }
-  const images: SlideImages = {
+  const drawLists = (lists: readonly VerdictSlide[], options: SlideOptions) =>
+    lists.map((list) => toVerdictSlide(list, options))
+  const actions: SlideActions = {
+    title: shownTitle(run.scenario, { marksEdits: false }),
     drawCurrent: (options) => (verdicts ? toVerdictSlide(verdicts, options) : drawStep(step, options)),
-    async drawAll(options) {
-      const drawList = (list: VerdictSlide | undefined): SvgImage[] => (list ? [toVerdictSlide(list, options)] : [])
-      return [...drawList(claimSlide), ...drawEachStep(steps, options), ...drawList(verdictSlide)]
-    },
+    drawAll: async (options) => [
+      ...drawLists(opening, options),
+      ...drawEachStep(steps, options),
+      ...drawLists(closing, options),
+    ],
+    addCurrent: () => addSlides([toTalkSlide(verdicts ?? shown)]),
+    addAll: () => addSlides(slides.map(toTalkSlide)),
   }
   const kind = verdicts ? 'verdicts' : step.kind
-  const { caption, text } = verdicts ?? step
   return (
     <Slide
-      {...{ run, index, count, images }}
+      {...{ run, index, actions }}
+      count={slides.length}
       onStep={goTo}
       onTab={switchTo}
       canPlay={kind === 'live'}
       isAnswer={kind === 'answer'}
       picture={verdicts && <Verdicts verdicts={verdicts.verdicts} />}
     >
-      <SlideWords kind={kind} caption={caption} text={kind === 'answer' ? '' : text} />
+      <SlideWords kind={kind} {...wordsOf(verdicts ?? step)} />
     </Slide>
   )
 }
 
-function useSteps(run: StoredRun, compared: Compared, tab: AutomaticStep['tab']): readonly AutomaticStep[] {
-  return useMemo(() => {
-    const isKept = appState().view.fitted.preferredAxis && tab !== 'cluster'
-    const range = isKept ? visibleRange(appState()) : undefined
-    return withSentMessages(run, automaticStepsOf(run, { compared, tab, range }))
-  }, [run, compared, tab])
+const isList = (slide: AutomaticStep | VerdictSlide): slide is VerdictSlide => 'verdicts' in slide
+
+function listOpeningSlides(): VerdictSlide[] {
+  const claim = findLeadingClaim()
+  return claim ? [slideOfClaim(claim)] : []
+}
+
+function toTalkSlide(slide: AutomaticStep | VerdictSlide): AddressSlide {
+  const state = appState()
+  if (!isList(slide)) return toAddressSlide(slideOfStep(slide, state.draft.scenario, findRunKeys(state)))
+  // A list is about the scenario as it was opened.
+  const { kind, caption: label, text: sentence } = slide
+  return toAddressSlide({ ...slideOfState(withoutSlides(state)), claim: labRoute().claim, kind, label, sentence })
 }
 
 /** Returns the step as it is drawn. */

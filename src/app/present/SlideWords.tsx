@@ -1,33 +1,37 @@
-// The words above the picture of a slide, and the slides that have a list of verdicts in place of a picture.
+// The words above the picture of a slide.
 
 import type { VerdictSlide } from '../../analysis/documents/verdictSlide.ts'
 import type { AutomaticStep } from '../../analysis/present/automaticSteps.ts'
 import { withNonBreakingSpaces } from '../controls/RichTextView.tsx'
-import { findLeadingClaim } from '../documents/useOpenClaim.ts'
 import { Answer } from '../results/Answer.tsx'
 
-type Words = Pick<AutomaticStep, 'caption' | 'text'> & { readonly kind: AutomaticStep['kind'] | 'verdicts' }
+type Props = {
+  /** What the slide draws. The styles of its picture depend on it. */
+  readonly kind: string
+  /** The small line above the sentence. */
+  readonly label?: string | undefined
+  /** Without it, the slide has the headline of the run. */
+  readonly sentence?: string | undefined
+  /** The user's words. They come first, and the product's follow in smaller letters. */
+  readonly caption?: string | undefined
+}
 
-/** An answer without a text has the headline. */
-export function SlideWords({ kind, caption, text }: Words) {
-  const hasHeadline = kind === 'live' || (kind === 'answer' && text === '')
-  const smallLine = kind === 'live' ? text : caption
+export function SlideWords({ kind, label, sentence, caption }: Props) {
   return (
     <div className="present-words" data-kind={kind} aria-live={kind === 'live' ? 'off' : 'polite'}>
-      {(kind === 'live' || !hasHeadline) && <p className="present-caption">{withNonBreakingSpaces(smallLine)}</p>}
-      {hasHeadline ? <Answer isEditable={false} /> : <h1 className="present-text">{withNonBreakingSpaces(text)}</h1>}
+      {caption && <p className="present-text present-own">{withNonBreakingSpaces(caption)}</p>}
+      {label && <p className="present-caption">{withNonBreakingSpaces(label)}</p>}
+      {sentence === undefined ? (
+        <Answer isEditable={false} />
+      ) : (
+        <h1 className="present-text">{withNonBreakingSpaces(sentence)}</h1>
+      )}
     </div>
   )
 }
 
-/** Returns the slide with which the talk about an open claim begins. */
-export function findClaimSlide(): VerdictSlide | undefined {
-  const claim = findLeadingClaim()
-  if (!claim) return undefined
-  const { label, tone } = claim
-  return {
-    caption: claim.source,
-    text: claim.text,
-    verdicts: [{ label, tone, title: claim.verdict, condition: claim.reason }],
-  }
+/** Returns the words of an automatic slide. The answer has the headline, and so has a running system, below its question. */
+export function wordsOf({ kind, caption, text }: AutomaticStep | VerdictSlide): Pick<Props, 'label' | 'sentence'> {
+  if (kind === 'answer') return {}
+  return kind === 'live' ? { label: text } : { label: caption, sentence: text }
 }

@@ -5,6 +5,7 @@ import { OnDemand } from '../controls/useOnDemand.ts'
 import { reportLoadError } from '../state/loadError.ts'
 import { loadWithLabs } from '../state/loadPage.ts'
 import { cancelSlides } from '../state/presentation.ts'
+import { showsSlides } from '../state/presentedState.ts'
 import { useRoute } from '../state/shownRoute.ts'
 import { cannotRun, endsRun, useAppState } from '../state/state.ts'
 
@@ -14,7 +15,7 @@ export const presentScreen = new OnDemand(() => loadWithLabs('clusterOf').then((
 /** The screen, while the scenario is presented. The slides are made from its run, so they wait for that. */
 export function usePresentScreen(): typeof presentScreen.loaded {
   const isWanted = useRoute().screen === 'slides'
-  const hasRun = useAppState(({ run, openings }) => run?.openings === openings)
+  const hasRun = useAppState((state) => showsSlides(state) || state.run?.openings === state.openings)
   const isHopeless = useAppState((state) => !hasRun && (cannotRun(state) || endsRun(state.notice)))
   const [screen, setScreen] = useState(presentScreen.loaded)
   useEffect(() => {

@@ -1,4 +1,4 @@
-// A lesson and a scenario can both be presented to an audience. This has what they share: the large text, and the keys
+// A lesson, a scenario and a talk can be presented to an audience. This has what they share: the large text, and the keys
 // that go from step to step.
 
 import { useEffect, useLayoutEffect, useRef } from 'react'

@@ -3,7 +3,6 @@ import { Lazy } from '../controls/Lazy.tsx'
 import { setSectionOpen, usePanels } from '../state/panels.ts'
 import { useAppState } from '../state/state.ts'
 import { useShowsOnlySides, useShowsSafeRange } from '../state/sweepTab.ts'
-import { sectionsOf } from './list.ts'
 import './sections.css'
 
 /** The sections below the timeline. The contents of each are loaded when it is opened. */
@@ -14,11 +13,12 @@ export function Sections() {
   const showsSafeRange = useShowsSafeRange()
   const opened = usePanels((state) => state.sections)
   const showsOnlySides = useShowsOnlySides()
-  // A healthy system has nothing to explain or to present. The search can still open a section.
+  if (showsSafeRange || own.length === 0) return null
+  // A healthy system has nothing to explain. The search can still open a section.
   if (showsOnlySides && opened.length === 0) return null
   return (
     <div className="sections">
-      {sectionsOf(showsSafeRange ? [] : own).map(({ id, title, Contents }) => {
+      {own.map(({ id, title, Contents }) => {
         const open = opened.includes(id)
         return (
           <section key={id} id={id} aria-label={title}>

@@ -1,27 +1,17 @@
 // The sections below the timeline, and the entries for them in the menu and the search.
 
-import { lazy } from 'react'
 import type { PageSection } from '../labPage.ts'
+import { navigateToTalk } from '../state/addressBar.ts'
 import { openModeledDialog } from '../state/modeledDialog.ts'
 import { openDialog, showSection, showStateMachines, usePanels } from '../state/panels.ts'
 import { showTab } from '../state/showTab.ts'
 import { showPicture } from '../state/view/view.ts'
 
-const general: readonly PageSection[] = [
-  {
-    id: 'presenting',
-    title: 'Steps and presenting',
-    keywords: 'present full screen slides teach class projector',
-    Contents: lazy(() => import('../present/Steps.tsx')),
-  },
-]
-
-export const sectionsOf = (own: readonly PageSection[]): readonly PageSection[] => [...general, ...own]
-
 type Destination = Pick<PageSection, 'title' | 'keywords'> & { readonly open: () => void }
 
 /** What has no other place on the page. */
 export const menuDestinations: readonly Destination[] = [
+  { title: 'Your talk', keywords: 'present slides steps teach class projector', open: () => void navigateToTalk() },
   {
     title: 'What is modeled',
     keywords: 'modelled simplified left out recordings sources',
@@ -32,7 +22,7 @@ export const menuDestinations: readonly Destination[] = [
 
 /** Everything in a lab that is closed at first. */
 export const destinationsOf = (own: readonly PageSection[]): readonly Destination[] => [
-  ...sectionsOf(own).map(({ id, title, keywords }) => ({ title, keywords, open: () => showSection(id) })),
+  ...own.map(({ id, title, keywords }) => ({ title, keywords, open: () => showSection(id) })),
   {
     title: 'All settings',
     keywords: 'configuration behavior switches cluster network advice',

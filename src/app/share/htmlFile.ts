@@ -1,6 +1,6 @@
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { packApplication } from '../../drawing/htmlFile/application.ts'
-import { type Preview, toHtmlFile } from '../../drawing/htmlFile/htmlFile.ts'
+import { type HtmlFile, type Preview, toHtmlFile } from '../../drawing/htmlFile/htmlFile.ts'
 import { savedApplication } from '../state/savedPage.ts'
 import { teamAddress } from './pageAddress.ts'
 
@@ -12,8 +12,8 @@ async function readOwnFile(path: string): Promise<string> {
 }
 
 /** This page as one file. Rejects if a part of the page cannot be loaded. */
-export async function htmlFileOf(scenario: Scenario, preview: Preview): Promise<Blob> {
+export async function htmlFileOf(scenario: Scenario, preview: Preview, talk?: HtmlFile['talk']): Promise<Blob> {
   if (import.meta.env.DEV) throw new Error('This download works only in the built page. Use npm start.')
   const application = savedApplication()?.outerHTML ?? (await packApplication(readOwnFile))
-  return new Blob([toHtmlFile({ scenario, preview, address: teamAddress(), application })], { type: 'text/html' })
+  return new Blob([toHtmlFile({ scenario, talk, preview, address: teamAddress(), application })], { type: 'text/html' })
 }

@@ -18,9 +18,11 @@ import { keepScreen, readKeptScenario, readKeptScreen } from './keptScreen.ts'
 import { reportLoadError } from './loadError.ts'
 import { loadPage, readWithLab } from './loadPage.ts'
 import { NO_DRAWER, opensOnResults, usePanels } from './panels.ts'
+import { withoutSlides } from './presentedState.ts'
 import { leaveValues, readKeptValues, returnToValues } from './reload.ts'
 import { type Address, findAddress, hasScenario, type Route, readAddress, writeAddress } from './route.ts'
-import { nameScenario, readScenarioAt, shownAddress, startScenario, withCheck } from './scenarioLink.ts'
+import { savedTalk } from './savedPage.ts'
+import { isOwnAddress, nameScenario, readScenarioAt, shownAddress, startScenario, withCheck } from './scenarioLink.ts'
 import { coveredRoute, labRoute, shownRoute, useVisits, visit } from './shownRoute.ts'
 import { type AppState, appState, cannotRun, isReview, setAppState, stateWhere, useAppState } from './state.ts'
 import { showsSides } from './sweepTab.ts'
@@ -99,6 +101,9 @@ export function navigateToCourse(place: string, entry?: 'replaced'): void {
   void navigate({ screen: 'learn', place, isPresented }, entry && { entry })
 }
 
+/** Lists the slides of a talk. By default, that is the user's own. */
+export const navigateToTalk = (talk = ''): Promise<void> => navigate({ screen: 'talk', talk })
+
 /** Shows the current scenario, unless it is shown. */
 export function navigateToCurrentScenario(): void {
   if (!hasScenario(shownRoute())) void navigate(labRoute())
@@ -121,13 +126,14 @@ export function showClaims(showsClaims: boolean): void {
 /** Goes to an address. An invalid link shows an error, and leaves the page unchanged unless part of it is usable. */
 export async function navigateToAddress(address: Address, move: Move = {}): Promise<void> {
   const { route, link } = address
-  if (!hasScenario(route)) return navigate(route, move)
+  if (!hasScenario(route)) return navigate(route, move).then(() => reportCut(address))
   const fragmentAtStart = lastFragment
   const decoded = await readScenarioAt(address).catch(reportLoadError)
   if (!decoded || (move.entry === 'reached' && lastFragment !== fragmentAtStart)) return
   if ('scenario' in decoded)
     await navigate(route, { ...move, scenario: decoded.scenario, check: checkIn(link), source: 'link', link })
   else if (decoded.kept) await navigate({ screen: 'lab' }, { ...move, scenario: decoded.kept })
+  reportCut(address)
   reportLink(decoded)
 }
 
@@ -163,7 +169,7 @@ function show(route: Route, before: Route): void {
 /** Opens another scenario and applies its view. */
 function openScenario(scenario: Scenario, page: LabPage, route: Route, move: Move): void {
   if (move.entry) scenarioId = Math.random()
-  rememberForItsLab(appState())
+  rememberForItsLab(withoutSlides(appState()))
   // Someone who goes through the events or the advice of several examples stays in that tab.
   const { tab } = usePanels.getState()
   const keepsTab = (tab === 'events' || tab === 'advice') && !opensOnResults(scenario)
@@ -196,6 +202,11 @@ function reportLink(decoded: Decoded): void {
   setAppState({ notice: { kind: 'link', what: describeLinkWarnings(decoded).join(' '), opened: true } })
 }
 
+function reportCut({ isCut }: Address): void {
+  const what = 'This link ends before the number of its slide, so the first slide was opened instead.'
+  if (isCut) setAppState({ notice: { kind: 'link', what, opened: true } })
+}
+
 /** Calls `open` with a lab, at once if it is the current one. Reports it if the lab's scripts cannot be fetched. */
 export async function withLab(lab: string, open: (page: LabPage) => unknown): Promise<void> {
   const { draft } = appState()
@@ -214,7 +225,7 @@ export async function openInitialUrl(onLab?: (lab: string) => void): Promise<voi
   readKeptValues()
   lastFragment = fragment()
   const kept = readKeptScreen()
-  const address = readAddress(lastFragment)
+  const address = readAddress(lastFragment || (savedTalk() ? `talk/${savedTalk()}` : ''))
   const { route } = address
   scenarioId = kept?.scenarioId ?? Math.random()
   if (kept) usePanels.setState({ dialog: kept.dialog })
@@ -229,6 +240,7 @@ export async function openInitialUrl(onLab?: (lab: string) => void): Promise<voi
   onLab?.(scenario.lab)
   const page = await loadPage(scenario.lab)
   setAppState({ draft: { scenario: applyView(scenario), page, invalidInputs: {} } })
+  reportCut(address)
   reportLink(decoded)
 
   useVisits.setState({ visits: [{ screen: 'lab' }] })
@@ -257,7 +269,7 @@ async function handleUrlChange(): Promise<void> {
 async function handlePaste({ target, clipboardData }: ClipboardEvent): Promise<void> {
   const isField = target instanceof Element && target.matches('textarea, input:not([type=checkbox], [type=range])')
   const address = isField ? undefined : findAddress(clipboardData?.getData('text/plain') ?? '')
-  if (address) await navigateToAddress(address)
+  if (address && (await isOwnAddress(address).catch(reportLoadError))) await navigateToAddress(address)
 }
 
 function writeUrl(): void {

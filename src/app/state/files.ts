@@ -1,15 +1,19 @@
 // Scenario files, for scenarios that are too long for a link.
 
+import { TALK_ID } from '../../analysis/export/htmlIds.ts'
 import { toFile } from '../../base/scenario/file/write.ts'
 import { loadAll } from '../../base/scenario/labs.ts'
 import { limits } from '../../base/scenario/limits.ts'
-import { navigateToScenario } from './addressBar.ts'
+import { navigateToScenario, navigateToTalk } from './addressBar.ts'
 import { refuseFile } from './fileNotice.ts'
 import { reportLoadError } from './loadError.ts'
 import { appState, setAppState } from './state.ts'
 import { scenarioWithView } from './view/storedView.ts'
 
-/** Opens a scenario file or an export. Reports all of its problems and ignored keys. */
+/** Captures the link in `<meta id="saved-talk" content="t1.…"`. */
+const STORED_TALK = new RegExp(`<meta id="${TALK_ID}" content="([\\w.-]+)"`)
+
+/** Opens a scenario file, an export or the HTML file of a talk. Reports all of its problems and ignored keys. */
 export async function openFile(file: File): Promise<void> {
   const loaded = await loadAll('lab', 'convert')
     .then(() => import('../../analysis/export/reopen.ts'))
@@ -20,6 +24,8 @@ export async function openFile(file: File): Promise<void> {
     .arrayBuffer()
     .catch(() => refuseFile('It cannot be read.', 'Check that it is not a folder.'))
   if (!bytes) return
+  const talk = STORED_TALK.exec(await start.text())?.[1]
+  if (talk) return navigateToTalk(talk)
   const read = loaded.readFileStart(new Uint8Array(bytes), file.size)
   const opened = 'scenario' in read
   if (opened) await navigateToScenario(read.scenario, { check: read.check })

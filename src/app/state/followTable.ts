@@ -6,6 +6,7 @@ import { chooseMainMeasure } from '../../analysis/results/mainMeasure.ts'
 import { chooseQuestionOfOutcome, withGuess } from '../../analysis/results/picture/comparisonQuestion.ts'
 import { hasChosenMoment } from '../../analysis/results/story/defaultSelection.ts'
 import type { PictureQuestion } from '../../base/scenario/pictureQuestion.ts'
+import { showsSlides } from './presentedState.ts'
 import { comparedIn } from './results.ts'
 import { redraw } from './run.ts'
 import { isPresenting } from './shownRoute.ts'
@@ -20,7 +21,7 @@ const lastChoices = new WeakMap<TableRuns, string>()
 export function followTable(tableRuns: TableRuns, { index, measure }: DrawnChoice): boolean {
   const { run, view, playing } = appState()
   // The slides of a presentation are made from the run that it has started with.
-  if (!run || view.chosen.drawnRun !== undefined || isPresenting()) return false
+  if (!run || view.chosen.drawnRun !== undefined || isPresenting() || showsSlides(appState())) return false
   const isDrawn = index === drawnIndexOf(run) && measure === chooseMainMeasure(run)
   const key = `${index} ${measure}`
   if (isDrawn || key === lastChoices.get(tableRuns)) return false

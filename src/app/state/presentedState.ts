@@ -1,32 +1,30 @@
-// The slides of a presentation change the values and the view. This keeps the state from before them, for the address.
+// The slides of a presentation change the scenario and the view. This keeps the user's own state from before them.
 
-import { encodeStepValues } from '../../base/scenario/link/stepValues.ts'
 import type { SlidesRoute } from './route.ts'
 import type { AppState } from './state.ts'
 import { changedView } from './view/viewState.ts'
 
-let before: AppState | undefined
+let before: { readonly state: AppState; readonly openings: number } | undefined
 
-/** Call it when the first slide is shown, and with undefined when the user's own view is back. */
-export function setStateBeforeSlides(state: AppState | undefined): void {
-  before = state
+/**
+ * Call it when the first slide is shown, and with undefined when the user's own view is back. `openings` is that of the
+ * slide, if it has opened a scenario of its own. A scenario that the user opens has another, and so ends the slides.
+ */
+export function setStateBeforeSlides(state: AppState | undefined, openings = state?.openings ?? 0): void {
+  before = state && { state, openings }
 }
 
+export const showsSlides = ({ openings }: AppState): boolean => before?.openings === openings
+
 /** Returns the user's own state, whatever the slides have changed. */
-export const withoutSlides = (state: AppState): AppState => (before?.openings === state.openings ? before : state)
+export const withoutSlides = (state: AppState): AppState => (before && showsSlides(state) ? before.state : state)
 
 /** Returns a state from which a recipient gets the slide that is shown. It has the presenter's edits, but no slide's view. */
-export function stateOfSlide(state: AppState, { slide, tab, claim }: SlidesRoute): AppState {
+export function stateOfSlide(state: AppState, { tab }: SlidesRoute): AppState {
   const own = withoutSlides(state)
   const { scenario } = own.draft
+  if (scenario.steps) return own
   const isEdited = state.draft.scenario !== scenario
-  if (scenario.steps) {
-    // An edit lasts only for its step, so the link has it as the values of that step.
-    const index = claim ? slide - 1 : slide
-    const values = encodeStepValues(state.draft.scenario)
-    const steps = scenario.steps.map((step, n) => (n === index && values ? { ...step, values } : step))
-    return isEdited ? { ...own, draft: { ...own.draft, scenario: { ...scenario, steps } } } : own
-  }
   const base = isEdited ? state : own
   const chosenTab = tab === 'timeline' ? undefined : (tab ?? own.view.chosen.tab)
   const { playhead, selected } = own.view.chosen

@@ -3,6 +3,7 @@
 //   #examples   #check   #learn/record/3      screens without a scenario
 //   #LINK   #LINK/claims   #LINK/kip-601/3    the lab, also with the claims of a document, or with one of them
 //   #LINK/slide/2                             a presentation
+//   #talk   #talk/NAME   #talk/NAME/slide/2   the user's own talk or another one, as a list or presented
 //
 // A LINK such as `c1.offline.1` also says whether its scenario is shown as a review or under Choose a timeout. A name can
 // stand for a link: `kip-601`, `kip-601/3`, `review`, or the id of a preset.
@@ -28,7 +29,16 @@ export type SlidesRoute = {
   readonly tab?: Exclude<View['tab'], 'review'> | 'timeline'
 }
 
+export type TalkRoute = {
+  readonly screen: 'talk'
+  /** The name or the link of a talk. It is empty for the user's own. */
+  readonly talk: string
+  /** The slide that is presented, from 0. Without it, the slides are listed. */
+  readonly slide?: number | undefined
+}
+
 export type Route =
+  | TalkRoute
   | LabRoute
   | SlidesRoute
   | { readonly screen: 'review' | 'choose' }
@@ -36,16 +46,23 @@ export type Route =
   | { readonly screen: 'learn'; readonly place: string; readonly isPresented?: boolean }
   | { readonly screen: 'examples' | 'check' }
 
-/** `link` is empty for a screen without a scenario, and for the scenario that the page starts with. */
-export type Address = { readonly route: Route; readonly link: string }
+export type Address = {
+  readonly route: Route
+  /** It is empty for a screen without a scenario, and for the scenario that the page starts with. */
+  readonly link: string
+  /** The text ended before the number of its slide. */
+  readonly isCut?: true
+}
 
-export const hasScenario = (route: Route): boolean => !['learn', 'examples', 'check'].includes(route.screen)
+export const hasScenario = (route: Route): boolean => !['learn', 'examples', 'check', 'talk'].includes(route.screen)
 
 /** What a sentence can put after a link, as in `(see #kip-19).` */
 const PUNCTUATION = /[.,;:!?)\]>'"/]+$/
 const COURSE = /^learn([/?]|$)/
-/** Matches `/slide/3`, also without its number. Like the next one, it ends a link, but text can follow it. */
-const SLIDE = /\/slide(?:\/(\d{1,9}))?(?=[^\w\s&=]*(?:\s|$))/
+/** Matches `talk` and `talk/timeouts`. */
+const TALK = /^talk(?:\/([^\s/]*)\S*)?(?:\s|$)/
+/** Matches `/slide/3`, also if it is cut, as in `/sli`. Like the next one, it ends a link, but text can follow it. */
+const SLIDE = /\/(?:slide(?:\/(\d{1,9}))?|slid|sli|sl|s)(?=[^\w\s&=]*(?:\s|$))/
 /** Matches `/claims` and `/kip-601/3`. */
 const CLAIMS = /\/(?:claims|((?:kip|kafka)-\d+\/\d+))(?=[^\w\s&=]*(?:\s|$))/
 
@@ -57,13 +74,19 @@ export function readAddress(text: string): Address {
 
   const slide = SLIDE.exec(text)
   const withoutSlide = text.replace(SLIDE, '')
+  const index = slide ? Math.max(Number(slide[1] ?? 1) - 1, 0) : undefined
+  const cut = slide && !slide[1] ? { isCut: true as const } : {}
+  const talk = TALK.exec(withoutSlide.replace(PUNCTUATION, ''))
+  if (talk)
+    return { route: { screen: 'talk', talk: talk[1]?.replace(PUNCTUATION, '') ?? '', slide: index }, link: '', ...cut }
+
   const claims = CLAIMS.exec(withoutSlide)
   const rest = withoutSlide.replace(CLAIMS, '')
   // The reader of a link repairs it by itself.
   const link = hasLink(rest) ? rest : rest.replace(PUNCTUATION, '')
   const name = claims?.[1] ?? link.toLowerCase()
   const claim = isDocumentAddress(name) && name.includes('/') ? name : undefined
-  if (slide) return { route: { screen: 'slides', slide: Math.max(Number(slide[1] ?? 1) - 1, 0), claim }, link }
+  if (index !== undefined) return { route: { screen: 'slides', slide: index, claim }, link, ...cut }
   return { route: { screen: 'lab', showsClaims: claims !== null || isDocumentAddress(name), claim }, link }
 }
 
@@ -75,6 +98,10 @@ export function writeAddress({ route, link }: Address): string {
       return route.screen
     case 'learn':
       return route.place
+    case 'talk': {
+      const list = route.talk ? `talk/${route.talk}` : 'talk'
+      return route.slide === undefined ? list : `${list}/slide/${route.slide + 1}`
+    }
     case 'slides':
       return `${withClaim(link, route.claim)}/slide/${route.slide + 1}`
     case 'lab':
@@ -88,10 +115,10 @@ export function writeAddress({ route, link }: Address): string {
 const withClaim = (link: string, claim: string | undefined): string =>
   claim && claim !== link ? `${link}/${claim}` : link
 
-/** Matches a name after the # of a URL, or after a # at the start of a text. */
-const NAMED_ADDRESS = /(?:^|:\/\/\S*)#((?:examples|check|review|learn|kip-\d+|kafka-\d+)(?![\w-])\S*)/i
+/** Captures a name after the # of a URL, or after a # at the start of a text. */
+const NAMED_ADDRESS = /(?:^|:\/\/\S*)#([a-z]\S*)/i
 
-/** Returns the address in a pasted text, if it has one. */
+/** Returns the address in a pasted text, if it has one. Its link can be any word, because only the labs know their examples. */
 export function findAddress(text: string): Address | undefined {
   if (hasLink(text)) return readAddress(text)
   const name = NAMED_ADDRESS.exec(text.trim())?.[1]

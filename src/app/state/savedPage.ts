@@ -1,6 +1,6 @@
 // What the page reads from the HTML file that it runs in. A served page has none of it.
 
-import { APPLICATION_ID, SCENARIO_ID } from '../../analysis/export/htmlIds.ts'
+import { APPLICATION_ID, SCENARIO_ID, TALK_ID } from '../../analysis/export/htmlIds.ts'
 import { fromStored } from '../../base/scenario/currentWording.ts'
 import { parse } from '../../base/scenario/parse/parse.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
@@ -8,6 +8,10 @@ import type { Scenario } from '../../base/scenario/scenario.ts'
 export const savedApplication = (): HTMLElement | null => document.getElementById(APPLICATION_ID)
 
 export const savedAddress = (): string | undefined => document.getElementById(SCENARIO_ID)?.dataset.address
+
+/** The link of the talk in the file. */
+export const savedTalk = (): string | undefined =>
+  document.getElementById(TALK_ID)?.getAttribute('content') ?? undefined
 
 /** Throws if the file was changed so that its scenario is invalid. */
 export function savedScenario(): Scenario | undefined {

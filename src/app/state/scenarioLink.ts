@@ -5,12 +5,14 @@ import { firstPresetOf, presetOf } from '../../base/scenario/findPreset.ts'
 import { labNames, loadAll } from '../../base/scenario/labs.ts'
 import { parseCheck } from '../../base/scenario/link/check.ts'
 import { type Decoded, decodeDraft } from '../../base/scenario/link/link.ts'
+import { hasLink } from '../../base/scenario/link/pasted.ts'
+import type { Preset } from '../../base/scenario/preset.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { openClaims } from '../documents/useOpenClaim.ts'
 import { pageTools } from '../tools.ts'
 import { readWithLab } from './loadPage.ts'
 import { stateOfSlide, withoutSlides } from './presentedState.ts'
-import { type Address, writeAddress } from './route.ts'
+import { type Address, hasScenario, writeAddress } from './route.ts'
 import { savedScenario } from './savedPage.ts'
 import { labRoute, shownRoute } from './shownRoute.ts'
 import { type AppState, appState, stateWhere } from './state.ts'
@@ -32,9 +34,22 @@ export async function readScenarioAt({ route, link }: Address, onLab?: (lab: str
     return readWithLab(() => exampleAt(name), onLab)
   }
   if ('claim' in route && route.claim) await openClaims.load()
-  // An id does not say which lab has the preset.
-  const preset = PRESET_ID.test(name) && (await loadAll('lab').then(() => presetOf(name)))
+  const preset = await findPreset(name)
   return preset ? { scenario: preset.scenario } : readWithLab(() => decodeDraft(link), onLab)
+}
+
+/** An id does not say which lab has the preset, so it loads all. */
+async function findPreset(id: string): Promise<Preset | undefined> {
+  if (!PRESET_ID.test(id)) return undefined
+  await loadAll('lab')
+  return presetOf(id)
+}
+
+/** Returns whether an address is one of ours. People also paste URLs of other pages, which have fragments too. */
+export async function isOwnAddress({ route, link }: Address): Promise<boolean> {
+  const name = link.toLowerCase()
+  if (!hasScenario(route) || hasLink(link) || name === 'review' || isDocumentAddress(name)) return true
+  return (await findPreset(name)) !== undefined
 }
 
 /** The name of a document or a claim, and the link that it stands for. That link is known once the scenario has run. */

@@ -1,6 +1,7 @@
 import { create } from 'zustand'
 
-export type ShareStatus = { readonly text: string; readonly isPending?: boolean }
+/** With `isOfTalk`, a link to the user's talk follows the text. */
+export type ShareStatus = { readonly text: string; readonly isPending?: boolean; readonly isOfTalk?: boolean }
 
 /** The outcome of the last action of the Share menu, or of its key. */
 export const useShareStatus = create<ShareStatus | undefined>()(() => undefined)

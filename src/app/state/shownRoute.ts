@@ -36,10 +36,12 @@ export const useLabRoute = (): LabRoute => useVisits(({ visits }) => visits.find
 export const coveredRoute = (): Route =>
   useVisits.getState().visits.findLast(({ screen }) => screen === 'lab' || screen === 'learn') ?? { screen: 'lab' }
 
-const presents = (route: Route): boolean =>
-  route.screen === 'slides' || (route.screen === 'learn' && route.isPresented === true)
+function presents(route: Route): boolean {
+  if (route.screen === 'learn') return route.isPresented === true
+  return route.screen === 'talk' ? route.slide !== undefined : route.screen === 'slides'
+}
 
-/** Whether a scenario or a lesson fills the screen. */
+/** Whether a scenario, a lesson or a talk fills the screen. */
 export const isPresenting = (): boolean => presents(lastVisitIn(useVisits.getState()))
 
 export const useIsPresenting = (): boolean => useVisits((state) => presents(lastVisitIn(state)))

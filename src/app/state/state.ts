@@ -90,8 +90,6 @@ export type { EventRef, Range }
 export type AppState = {
   readonly draft: Draft
   readonly view: ViewState
-  /** The user's own draft, while a presented step with other values takes its place. */
-  readonly setAside: Draft | undefined
   /** The scenario that each lab had when the user left it. */
   readonly lastScenarios: { readonly [lab: string]: Scenario | undefined }
   readonly past: readonly UndoStep[]
@@ -134,7 +132,6 @@ export type AppState = {
 /** The state before a scenario is opened. Nothing reads the store until `openInitialUrl` has added the draft. */
 export const initialAppState: Omit<AppState, 'draft'> = {
   view: initialView,
-  setAside: undefined,
   lastScenarios: {},
   past: [],
   future: [],

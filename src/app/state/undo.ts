@@ -5,6 +5,7 @@ import { setView } from '../../base/scenario/edit/edit.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { type Gesture, isSameGesture } from '../../drawing/timeline/editGesture.ts'
 import type { LabPage } from '../labPage.ts'
+import { withoutSlides } from './presentedState.ts'
 import { requestRun } from './run.ts'
 import { isPresenting } from './shownRoute.ts'
 import { type AppState, appState, type Draft, endsRun, setAppState, type UndoStep } from './state.ts'
@@ -22,7 +23,7 @@ export function commitDraft(
   reason: RunReason = 'edited',
   opened?: ViewState,
 ): void {
-  const { draft: before, view, past, future, gesture: last, notice, setAside = before } = appState()
+  const { draft: before, view, past, future, gesture: last, notice } = appState()
   const continuesGesture = isSameGesture(gesture, last)
   const remembered = continuesGesture ? past : [...past, { draft: before, view, gesture }].slice(-MAX_UNDO_STEPS)
   const setsLength = reason === 'edited' && draft.scenario.until !== before.scenario.until
@@ -47,23 +48,21 @@ export function commitDraft(
     future: [],
     ...(!continuesGesture && { discardedFuture: future }),
     gesture,
-    // An edit during a presentation lasts only until its next step. `setAside` keeps the user's own draft.
-    ...(reason === 'edited' && isPresenting() && { setAside }),
     ...(endsRun(notice) && { notice: undefined }),
   })
   if (opened || draft.scenario !== before.scenario) requestRun(reason)
 }
 
 export function undo(): void {
-  const { draft, view, past, future, setAside } = appState()
+  const { draft, view, past, future } = appState()
   const before = past.at(-1)
-  if (before && !setAside) returnTo(before, { past: past.slice(0, -1), future: [{ draft, view }, ...future] })
+  if (before && !isPresenting()) returnTo(before, { past: past.slice(0, -1), future: [{ draft, view }, ...future] })
 }
 
 export function redo(): void {
-  const { draft, view, past, future, setAside } = appState()
+  const { draft, view, past, future } = appState()
   const [after, ...rest] = future
-  if (after && !setAside) returnTo(after, { past: [...past, { draft, view }], future: rest })
+  if (after && !isPresenting()) returnTo(after, { past: [...past, { draft, view }], future: rest })
 }
 
 /** Restores an undo step. If it belongs to another scenario, its view returns too. Otherwise the tab and the zoom stay. */
@@ -91,9 +90,11 @@ export function returnTo(step: UndoStep, history: Pick<AppState, 'past' | 'futur
 
 /** Replaces the scenario and the view. The replacement can be undone. */
 export function replaceScenario(scenario: Scenario, page: LabPage): void {
-  setAppState(({ openings, draft, setAside }) => ({
-    draft: setAside ?? draft,
-    setAside: undefined,
+  const own = withoutSlides(appState())
+  setAppState(({ openings }) => ({
+    draft: own.draft,
+    view: own.view,
+    past: own.past,
     notice: undefined,
     carried: undefined,
     playing: false,

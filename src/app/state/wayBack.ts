@@ -1,4 +1,4 @@
-// The way back from a scenario to the lesson, the review, the pasted text or the help of a timer that opened it.
+// The way back from a scenario to the lesson, the talk, the review, the pasted text or the help of a timer that opened it.
 //
 // It belongs to one opening of a scenario. So it stays over all edits, goes when another scenario is opened, and comes
 // back if the user undoes that. It is plain data, because the browser's history and a reload keep it. For example, step
@@ -10,6 +10,7 @@ import { type AppState, appState, useAppState } from './state.ts'
 
 export type WayBack = { readonly label: string } & (
   | { readonly page: 'learn'; readonly address: string }
+  | { readonly page: 'talk'; readonly talk: string }
   /** A pasted text is only in memory. `loadedAt` is the `performance.timeOrigin` of the page that has it. */
   | { readonly page: 'check'; readonly loadedAt: number }
   | {

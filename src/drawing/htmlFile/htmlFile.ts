@@ -1,6 +1,6 @@
 // One HTML file with a scenario and the whole application, which opens from disk.
 
-import { SCENARIO_ID } from '../../analysis/export/htmlIds.ts'
+import { SCENARIO_ID, TALK_ID } from '../../analysis/export/htmlIds.ts'
 import { toStored } from '../../base/scenario/currentWording.ts'
 import type { Scenario } from '../../base/scenario/scenario.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
@@ -24,6 +24,8 @@ export type Preview = SvgImage | string
 export type HtmlFile = {
   /** With its view. */
   readonly scenario: Scenario
+  /** The file opens with this talk, if it has one. `link` is its stored form. */
+  readonly talk?: { readonly title: string; readonly link: string } | undefined
   /** It is shown until the application has started, and without JavaScript: an image, or the result of `writeReviewDocument`. */
   readonly preview: Preview
   /** The address of the team's page, for the links that the file makes. */
@@ -33,17 +35,19 @@ export type HtmlFile = {
 }
 
 /** The scenario comes first, because only the start of a file is read when it is opened again. */
-export function toHtmlFile({ scenario, preview, address, application }: HtmlFile): string {
+export function toHtmlFile({ scenario, talk, preview, address, application }: HtmlFile): string {
   const json = JSON.stringify(toStored(scenario)).replaceAll('<', '\\u003c')
+  const storedTalk = talk ? element('meta', { id: TALK_ID, content: talk.link }) : ''
+  const title = talk?.title ?? shownTitle(scenario)
   return `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="${POLICY}">
-${element('script', { type: 'application/json', id: SCENARIO_ID, 'data-address': address }, json)}
+${element('script', { type: 'application/json', id: SCENARIO_ID, 'data-address': address }, json)}${storedTalk}
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<title>${escapeXml(shownTitle(scenario) || 'Timeout Lab for Apache Kafka')}</title>
+<title>${escapeXml(title || 'Timeout Lab for Apache Kafka')}</title>
 </head>
 <body>
 <div id="root">

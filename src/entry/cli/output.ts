@@ -98,7 +98,7 @@ export const runFormats: ReadonlyMap<string, Format> = new Map([
   ['json', { ...ofTraces(toJson), hasAdvice: true }],
   ['csv', ofTraces(toCsv)],
   ['svg', ofSnapshot((snapshot, settings) => toSvg(snapshot, settings).text, ['theme', 'width', 'base'])],
-  ['md', { ...ofSnapshot(toMarkdownCard, ['base']), isNote: true, hasAdvice: true }],
+  ['md', { ...ofSnapshot((snapshot) => toMarkdownCard(snapshot), ['base']), isNote: true, hasAdvice: true }],
   ['mermaid', ofSnapshot(toMermaid, [])],
   ['html', { options: ['base'], eventLimit: limits.events, showsPage: true, write: toHtml }],
 ])

@@ -13,6 +13,9 @@ const address = fc.oneof(
   fc
     .constantFrom('learn', 'learn/record/7', 'learn/producer/offline/2.1?timer=delivery&delivery.timeout.ms=45000')
     .map((place) => ({ route: { screen: 'learn', place }, link: '' })),
+  fc
+    .tuple(fc.constantFrom('', 'timeouts', 't1.q1_-Yq0a1b2c3d.AAc10a1b2c3d'), fc.option(fc.nat(39), { nil: undefined }))
+    .map(([talk, slide]) => ({ route: { screen: 'talk', talk, slide }, link: '' })),
   fc.tuple(link, claim, fc.boolean()).map(([link, claim, showsClaims]) => ({
     route: { screen: 'lab', claim, showsClaims: showsClaims || !!claim },
     link,
@@ -39,11 +42,14 @@ test.each([
   ['kip-19/slide/3.', 'kip-19', { screen: 'slides', slide: 2 }],
   ['kip-19/slide/3)', 'kip-19', { screen: 'slides', slide: 2 }],
   ['kip-19/slide/3/', 'kip-19', { screen: 'slides', slide: 2 }],
-  ['kip-19/slide/', 'kip-19', { screen: 'slides', slide: 0 }],
   ['kip-601/2.', 'kip-601/2', { screen: 'lab', showsClaims: true, claim: 'kip-601/2' }],
   ['kip-601/2/slide/4', 'kip-601/2', { screen: 'slides', slide: 3, claim: 'kip-601/2' }],
   ['KIP-601', 'KIP-601', { screen: 'lab', showsClaims: true }],
 ])('#%s is the link %s', (text, link, route) => expect(readAddress(text)).toEqual({ link, route }))
+
+test.each(['/s', '/sli', '/slide', '/slide/'])('#kip-19%s is the first slide, and is known to be cut', (end) =>
+  expect(readAddress(`kip-19${end}`)).toEqual({ link: 'kip-19', route: { screen: 'slides', slide: 0 }, isCut: true }),
+)
 
 test.each(['# check this later', 'acks=all #learn more', 'check'])('%j is no pasted address', (text) =>
   expect(findAddress(text)).toBeUndefined(),

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { addressOfClaim } from '../../../src/analysis/documents/address.ts'
 import { documents, exampleAt } from '../../../src/analysis/documents/documents.ts'
-import { verdictSlideOf } from '../../../src/analysis/documents/verdictSlide.ts'
+import { listClosingSlides } from '../../../src/analysis/documents/verdictSlide.ts'
 import type { Snapshot } from '../../../src/analysis/export/snapshot.ts'
 import { snapshotOf } from '../../../src/analysis/export/snapshotOf.ts'
 import { automaticStepsOf } from '../../../src/analysis/present/automaticSteps.ts'
@@ -78,8 +78,12 @@ describe.each(documents)('the example of $number', ({ example, claims }) => {
     }
   })
 
-  test('ends with the verdict of each claim', () => {
-    const slide = toVerdictSlide(verdictSlideOf(scenario), {})
+  test('ends with what was proposed and shipped, and with the verdict of each claim and its reason', () => {
+    const [proposal, verdicts] = listClosingSlides(scenario)
+    expect(proposal.verdicts.map(({ label }) => label)).toEqual(['Proposed', 'Shipped'])
+    expect(flawsOfSlide(toVerdictSlide(proposal, {}))).toEqual([])
+    for (const { title, condition } of verdicts.verdicts) expect(condition, title).toMatch(/\w\S*\.$/)
+    const slide = toVerdictSlide(verdicts, {})
     const texts = textsOfSlide(slide).map(({ content }) => content)
     expect(flawsOfSlide(slide)).toEqual([])
     for (const { title, isOurs = false } of claims) expect(texts.includes(title), title).toBe(!isOurs)

@@ -22,6 +22,7 @@ import { resumeRuns, slowPictureRun, useRunsStopped } from '../../state/pictureR
 import { reportDrawn } from '../../state/run.ts'
 import type { StoredRun } from '../../state/state.ts'
 import type { WayBack } from '../../state/wayBack.ts'
+import { AddToTalk, withTalk } from '../../talk/AddToTalk.tsx'
 import { FigureChoices } from './FigureChoices.tsx'
 import { FigureEdits } from './FigureEdits.tsx'
 import { TimersFigure } from './TimersFigure.tsx'
@@ -73,6 +74,10 @@ export function FigureScreen({ address, scrollsIntoView }: Props) {
   const wayBack = (): WayBack => ({ page: 'learn', label: TITLE, address: addressOfFigure(latest.current) })
   const openInLab = (): void =>
     void navigateToScenario({ ...edited.scenario, view: { allTimers: true } }, { wayBack: wayBack() })
+  const addToTalk = (): void =>
+    withTalk(({ addSlides }) =>
+      addSlides([{ address: addressOfFigure(state), label: `${state.figure.name}: ${TITLE}` }]),
+    )
   const uneditedHeadline = shown?.isEditable ? headlineText(headlineIn(shown.usual, shown.state)) : undefined
   const box = useRef<HTMLDivElement>(null)
   // The page is long enough to scroll only once the figure is drawn.
@@ -120,6 +125,7 @@ export function FigureScreen({ address, scrollsIntoView }: Props) {
           <button type="button" className="link" onClick={openInLab}>
             Open in the lab
           </button>
+          <AddToTalk add={addToTalk} className="link" />
         </div>
       </div>
       <div id={PANEL} role="tabpanel" aria-labelledby={`tab-${state.figure.id}`} aria-busy={!shown?.isCurrent}>

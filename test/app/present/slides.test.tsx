@@ -1,33 +1,32 @@
-import { act, screen, waitFor } from '@testing-library/react'
+import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import { afterEach, expect, test, vi } from 'vitest'
-import * as printing from '../../src/app/present/printSlides.ts'
-import { edit } from '../../src/app/state/edits.ts'
-import { showSection } from '../../src/app/state/panels.ts'
-import { startPresenting } from '../../src/app/state/presentation.ts'
-import { appState } from '../../src/app/state/state.ts'
-import { setSteps } from '../../src/base/scenario/edit/edit.ts'
-import { fromFile, toFile } from '../../src/base/scenario/file.ts'
-import { inputOf } from '../../src/base/scenario/inputs/inputs.ts'
-import { decode, encode } from '../../src/base/scenario/link/link.ts'
-import { currentScenario, shown } from '../support/page.ts'
-import { click, openPage, type } from '../support/wholePage.tsx'
+import * as printing from '../../../src/app/present/printSlides.ts'
+import { edit } from '../../../src/app/state/edits.ts'
+import { startPresenting } from '../../../src/app/state/presentation.ts'
+import { appState } from '../../../src/app/state/state.ts'
+import { setSteps } from '../../../src/base/scenario/edit/edit.ts'
+import { fromFile, toFile } from '../../../src/base/scenario/file.ts'
+import { sourcePresetOf } from '../../../src/base/scenario/findPreset.ts'
+import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
+import { decode, encode } from '../../../src/base/scenario/link/link.ts'
+import { currentScenario, shown } from '../../support/page.ts'
+import { click, headline, openPage } from '../../support/wholePage.tsx'
 
 const KEY = 'socket.connection.setup.timeout.ms'
 const shownTimeout = () => inputOf(shown().scenario, KEY).get(shown().scenario, 1)
 const setTimeoutTo = (ms: number) => act(() => edit((before) => inputOf(before, KEY).set(before, [1], ms)))
 
-async function addStep(text: string): Promise<void> {
-  await type('Sentence of the new step', text)
-  await click('Add step')
-}
+const withTimeout = (scenario, ms) => inputOf(scenario, KEY).set(scenario, [1], ms)
 
-/** A step for 10 s, and one for 3 s. */
+/** Opens a scenario with a step for 10 s, and one for 3 s. */
 async function addSteps(): Promise<void> {
   await openPage()
-  act(() => showSection('presenting'))
-  await addStep('It takes 10 s')
-  setTimeoutTo(3000)
-  await addStep('Now it takes 3 s')
+  const [first, second] = [10_000, 3000].map((ms) => encode(withTimeout(currentScenario(), ms)).slice('c1.'.length))
+  const steps = [
+    { text: 'It takes 10 s', values: first },
+    { text: 'Now it takes 3 s', values: second },
+  ]
+  act(() => edit((before) => setSteps(before, steps)))
 }
 
 afterEach(() => vi.restoreAllMocks())
@@ -58,21 +57,13 @@ test('each step plays with its own values, and the user’s return afterward', a
 test('the values travel in a link and a file', async () => {
   await addSteps()
   setTimeoutTo(5000)
-  for (const text of 'abcdefg') await addStep(text)
   const scenario = currentScenario()
+  const steps = [...'abcdefghi'].map((text, n) => ({ ...scenario.steps[n % 2], text }))
   for (const count of [1, 2, 9]) {
-    const some = setSteps(scenario, scenario.steps.slice(0, count))
+    const some = setSteps(scenario, steps.slice(0, count))
     expect(decode(`See https://example.org/#${encode(some)} for more`)).toEqual({ scenario: some })
     expect(fromFile(toFile(some))).toEqual({ scenario: some })
   }
-})
-
-test('a step with other values says so, and can take the current ones', async () => {
-  await addSteps()
-  expect(screen.getAllByText(/This step has other values/)).toHaveLength(1)
-  await click('Use the current ones')
-  const [first, second] = currentScenario().steps
-  expect(first.values).toBe(second.values)
 })
 
 test.each([{}, { values: 'damaged' }])('the step %o plays with the current values', async (step) => {
@@ -128,4 +119,52 @@ test('the presenter switches the view, prints each slide, and ends with the verd
   for (const _ of slides.slice(2)) await click('Next')
   expect(screen.getByRole('heading', { level: 1 })).toHaveTextContent(slides.at(-1).headline)
   expect(screen.getByRole('list', { name: 'Claims' })).toHaveTextContent('Holds in part')
+})
+
+test('a stored copy of an automatic slide follows an edit, and so does the next one', async () => {
+  await openPage('unanswered-request')
+  const steps = [
+    { kind: 'event', caption: 'At 2 s', text: 'It is sent.', view: { playhead: 2000, selected: [1, 0] } },
+    { kind: 'event', caption: 'At 32 s', text: 'It expires after 30 s.', view: { playhead: 32_001, selected: [1, 0] } },
+    { kind: 'result', caption: 'The result', text: 'It fails after 30 s.', view: { selected: [1, 0] } },
+  ]
+  act(() => edit((before) => setSteps(before, steps)))
+  act(startPresenting)
+  await click('Next')
+  await screen.findByRole('heading', { name: /It expires after 30.s/ })
+  act(() => edit((before) => inputOf(before, 'request.timeout.ms').set(before, [1], 5000)))
+  await waitFor(() => expect(headline()).not.toHaveTextContent('30'))
+  await click('Next')
+  await screen.findByRole('heading', { name: /The record fails after 5.s/ })
+})
+
+test('after an edit, the axis of a slide fits the variant that it draws', async () => {
+  await openPage('kip-19')
+  act(() => edit((before) => inputOf(before, 'request.timeout.ms').set(before, [1], 7000)))
+  act(startPresenting)
+  for (let slide = 1; slide < 8; slide++) await click('Next')
+  expect(headline()).toHaveTextContent(/request timeout of 7.s expires/)
+  expect(appState().view.chosen.range.to).toBeLessThan(20_000)
+})
+
+test.each([
+  ['kip-19/99', /KIP-19 has no claim 99, so its main example was opened/],
+  ['kip-19/slide/99', /There is no slide 99, so the last slide was opened/],
+  ['kip-19/sli', /ends before the number of its slide, so the first slide was opened/],
+  ['c1.offline.1/slide/', /ends before the number of its slide/],
+  ['talk/timeouts/slide/99', /There is no slide 99/],
+])('#%s says what was opened instead', async (address, message) => {
+  await openPage(address)
+  await waitFor(() => expect(document.querySelector('.notices')).toHaveTextContent(message))
+})
+
+test.each([
+  ['https://example.org/#offline-servers', 'offline-servers'],
+  ['#offline-servers/slide/3', 'offline-servers'],
+  ['https://example.org/docs#installation', 'two-dead-of-three'],
+])('after %s is pasted, the page has %s', async (text, id) => {
+  await openPage()
+  await act(async () => fireEvent.paste(document.body, { clipboardData: { getData: () => text } }))
+  await waitFor(() => expect(sourcePresetOf(currentScenario()).id).toBe(id))
+  expect(appState().notice).toBeUndefined()
 })
