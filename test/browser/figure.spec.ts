@@ -35,6 +35,7 @@ test('the limit moves from the kernel to the settings, and Back steps through th
 
 test('an edit outlasts a release, a reload and the lab', { tag: '@sample' }, async ({ page }) => {
   await openLab(page, 'learn')
+  await grip(page, 'delivery.timeout.ms').scrollIntoViewIfNeeded()
   await dragBy(page, grip(page, 'delivery.timeout.ms'), -150)
   await expect(page).toHaveURL(/delivery\.timeout\.ms=\d+$/)
   await expect(help(page).getByRole('heading')).toHaveText('Delivery timeout')

@@ -186,6 +186,19 @@ test('the step of a lesson is stored as what it shows, and its words give way to
   await expect(headline(page)).toHaveText(/waits \d+.ms/)
 })
 
+test('the slide of an open question has its choices, and no picture that answers it', async ({ page }) => {
+  await openLab(page, 'learn/request-timeout/2')
+  const choice = await page.locator('.choices > button').last().textContent()
+  await button(page, 'Add to talk').click()
+  await page.getByRole('link', { name: 'Open your talk' }).click()
+  await page
+    .getByRole('button', { name: /^Show slide/ })
+    .last()
+    .click()
+  await expect(page.locator('.talk-lines')).toContainText(choice)
+  await expect(page.locator('.present .timelines')).toHaveCount(0)
+})
+
 test('a presented lesson can be exported', async ({ page }) => {
   await openLab(page, 'learn/connecting/4')
   await button(page, 'Present').click()

@@ -38,7 +38,7 @@ export const kip601: KafkaDocument = {
   proposed:
     'The client should give up on a connection attempt after 10 s, instead of waiting for the kernel, and then try another broker.',
   shipped:
-    'Kafka 2.7 added socket.connection.setup.timeout.ms, with a default of 10 s. The timeout doubles after each failure, up to socket.connection.setup.timeout.max.ms.',
+    'Kafka 2.7 added socket.connection.setup.timeout.ms, with a default of 10 s. The timeout doubles after each failure with the same broker, up to socket.connection.setup.timeout.max.ms.',
   lab: 'client',
   example: 'offline-servers',
   lesson: 'connecting',

@@ -23,9 +23,14 @@ export function slideOfLessonStep({ lesson, step, source, view, isAnswered }: Sh
   const { text, prediction, summary } = step
   if (summary) return { heading: `To remember: ${lesson.title}`, text: summary.map(write).join('\n') }
 
-  const answer = isAnswered ? prediction?.choices[rightChoiceOf(prediction, source)] : undefined
-  const sentences = answer && prediction ? [prediction.prompt, answer.why] : [text, prediction?.prompt ?? '']
-  const sentence = sentences.filter(Boolean).map(write).join(' ')
+  // The picture of a slide has all timers, and so would give the answer.
+  if (prediction && !isAnswered) {
+    const choices = prediction.choices.map(({ label }, index) => `${index + 1}. ${label}`)
+    return { heading: write(prediction.prompt), text: [text, ...choices].map(write).join('\n') }
+  }
+  const sentence = write(
+    prediction ? `${prediction.prompt} ${prediction.choices[rightChoiceOf(prediction, source)].why}` : text,
+  )
   return {
     scenario: { ...source.run.scenario, title: lesson.title },
     view,

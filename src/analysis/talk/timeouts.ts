@@ -9,8 +9,8 @@ export const timeoutsTalk: Talk = {
   slides: [
     textSlide(
       'Kafka’s timeouts in 20 minutes',
-      'How long should you wait for a machine that does not answer?',
-      'At first, Kafka’s clients left that to the Linux kernel. We look at three Kafka Improvement Proposals (KIPs): KIP-19 for requests, KIP-601 for connections, and KIP-1236 for controllers.',
+      'Kafka’s servers are called brokers. A client first asks one for metadata, which says where the data is. A producer is a client that sends records.',
+      'How long should it wait for a broker that does not answer? At first, Kafka left that to the Linux kernel. We look at three Kafka Improvement Proposals (KIPs): KIP-19 for requests, KIP-601 for connections, and KIP-1236 for controllers.',
       'Each picture is a simulated run, with time from left to right. Click Sliders to try other values.',
     ),
     {
@@ -28,7 +28,8 @@ export const timeoutsTalk: Talk = {
     { address: 'unanswered-request', caption: 'request.timeout.ms ends the wait for a response. Its default is 30 s.' },
     {
       address: 'learn/producer',
-      caption: 'Today the producer keeps trying after a timeout, until delivery.timeout.ms expires.',
+      caption:
+        'Today the producer keeps trying after a timeout, until delivery.timeout.ms expires. Its default is 120 s.',
     },
     {
       address: 'duplicates',
@@ -43,13 +44,13 @@ export const timeoutsTalk: Talk = {
     {
       address: 'kip-601/8',
       caption:
-        'The timeout doubles after each failure, up to socket.connection.setup.timeout.max.ms. So a slow link still connects.',
+        'The first draft had a fixed timeout. Kafka doubles it for each attempt with the same broker, so a slow link still connects.',
     },
     textSlide(
       'Controllers need a timeout too',
-      'In KRaft, a few controllers keep the cluster’s metadata. One of them is the leader, and the others send it Fetch requests.',
+      'A few servers, the controllers, keep the cluster’s metadata together. This is called the KRaft quorum. One of them is the leader, and the others send it Fetch requests.',
       'If a follower gets no response within controller.quorum.fetch.timeout.ms, it asks for an election.',
-      'But a healthy leader without new records holds each Fetch for up to 500 ms before it answers.',
+      'But if it has no new records (an idle log), a healthy leader holds each Fetch for up to 500 ms before it answers.',
     ),
     {
       address: 'short-fetch-timeout',

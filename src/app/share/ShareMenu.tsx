@@ -6,7 +6,9 @@ import { errorMessage } from '../../base/core/errorMessage.ts'
 import { shownTitle } from '../../base/scenario/shownTitle.ts'
 import { focusWithoutCaret } from '../controls/focus.ts'
 import { useAnalysis } from '../state/analysis.ts'
+import { hasScenario } from '../state/route.ts'
 import { type ShareStatus, setShareStatus, useShareStatus } from '../state/shareStatus.ts'
+import { shownRoute } from '../state/shownRoute.ts'
 import { type AppState, appState, useAppState } from '../state/state.ts'
 import { finishedSweep, useSweep } from '../state/sweep.ts'
 import { useIsSweep } from '../state/sweepTab.ts'
@@ -114,6 +116,8 @@ function listMainEntries(entries: readonly ShareMenuItem[], doLinksReachOthers: 
 }
 
 function editWarning({ draft, run }: AppState): string | undefined {
+  // A talk and a figure do not share the scenario.
+  if (!hasScenario(shownRoute())) return undefined
   if (run && ownRunOf(run).scenario !== draft.scenario)
     return 'Your last edit has not been simulated. Only the link, the embed code and the scenario file include it.'
   return Object.keys(draft.invalidInputs).length > 0 ? 'For invalid fields, the last valid value is shared.' : undefined

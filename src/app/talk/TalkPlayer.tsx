@@ -88,7 +88,9 @@ export function TalkPlayer({ title, slides: stored, add, sharedAddress }: Props)
     )
 
   const kind = staged?.step?.kind ?? slide.kind ?? 'view'
-  const words = staged ? { ...wordsOfStaged(staged), caption: captionOfStaged(staged) } : { sentence: '' }
+  const words = staged
+    ? { ...wordsOfStaged(staged), caption: captionOfStaged(staged) }
+    : { sentence: '', caption: slide.caption }
   const isAnswer = kind === 'answer' || kind === 'view'
   const table = run && isAnswer && isComparison(run) && <ComparisonTable run={run} />
   return (

@@ -13,7 +13,7 @@ import { urlOf } from '../share/link.ts'
 import { currentSnapshot } from '../share/snapshot.ts'
 import { type FigureSlide, findList, type OpenedSlide } from './openSlides.ts'
 import { toAddressSlide } from './shownSlide.ts'
-import { productWordsOf, runFigure, showCompletely, withStage } from './slideImages.ts'
+import { isSweep, productWordsOf, runFigure, SWEEP_NOTE, showCompletely, withStage } from './slideImages.ts'
 import type { Stage } from './stage.ts'
 import { captionOfStaged } from './stagedWords.ts'
 
@@ -45,7 +45,8 @@ async function writeFigure(slide: FigureSlide): Promise<string> {
 }
 
 async function writeRunSlide(stage: Stage, slide: RunSlide): Promise<string> {
-  const { address } = toAddressSlide(slide)
+  const { address, label = '' } = toAddressSlide(slide)
+  if (isSweep(slide)) return write(heading(2, slide.caption || label), paragraph(SWEEP_NOTE)) + writeLink(address)
   const list = findList(slide)
   if (list) {
     const items = list.verdicts.map(({ label, title, condition }) => ({

@@ -13,6 +13,7 @@ import { type Copy, copyText, linkCopy } from '../share/copies.ts'
 import { type Download, htmlDownload } from '../share/downloads.ts'
 import { htmlFileOf } from '../share/htmlFile.ts'
 import { lengthWarning, localWarning, urlOf } from '../share/link.ts'
+import { teamAddress } from '../share/pageAddress.ts'
 import type { ShareMenuItem } from '../share/ShareMenu.tsx'
 import { setShareStatus } from '../state/shareStatus.ts'
 import { fitsLink } from '../state/view/storedView.ts'
@@ -37,7 +38,9 @@ export function listShareEntries(name: string, talk: Talk): ShareMenuItem[] {
   }
   const markdown: Download = {
     label: 'Download Markdown',
-    purpose: 'Its words, with the table of each comparison',
+    purpose: teamAddress()
+      ? 'Its words and links, with the note of each comparison'
+      : 'Its links open only on this computer',
     place: 6,
     title,
     source: 'draft',

@@ -2,6 +2,7 @@
 
 import { titleWithChanges } from '../../analysis/results/comparison/proposal.ts'
 import type { RunSlide } from '../../analysis/talk/runSlide.ts'
+import { capitalize } from '../../base/core/text/grammar.ts'
 import type { View } from '../../base/scenario/declared/view.ts'
 import { setSteps, setUntil, setView } from '../../base/scenario/edit/edit.ts'
 import { encode } from '../../base/scenario/link/link.ts'
@@ -39,8 +40,14 @@ export function findRunKeys(state: AppState): View {
 export const scenarioOfSlide = ({ scenario, view }: RunSlide): Scenario =>
   setUntil(setView(setSteps(scenario, []), view), scenario.until)
 
+/** Two pictures of one scenario need different names in the list. */
+function writeLabel({ scenario, view }: RunSlide): string {
+  const title = titleWithChanges(scenario, { marksEdits: true })
+  return view?.tab ? `${title} · ${capitalize(view.tab)}` : title
+}
+
 export function toAddressSlide(slide: RunSlide): AddressSlide {
-  const { scenario, view: _view, claim, label = titleWithChanges(scenario, { marksEdits: true }), ...details } = slide
+  const { scenario: _scenario, view: _view, claim, label = writeLabel(slide), ...details } = slide
   const address = writeAddress({ route: { screen: 'lab', claim }, link: encode(scenarioOfSlide(slide)) })
   return { ...details, label, address }
 }

@@ -18,9 +18,15 @@ import { isComparison } from '../state/answer.ts'
 import { orderRuns } from '../state/pictureRuns.ts'
 import { useVisits } from '../state/shownRoute.ts'
 import { appState, type StoredRun } from '../state/state.ts'
+import { finishedSweep, useSweep } from '../state/sweep.ts'
 import { type FigureSlide, findList, type OpenedSlide } from './openSlides.ts'
 import { Stage, type StagedSlide } from './stage.ts'
 import { captionOfStaged, wordsOfStaged } from './stagedWords.ts'
+
+/** A sweep can take minutes, so an export does not run it. The headline of its scenario would be about something else. */
+export const SWEEP_NOTE = 'This slide is a chart of many runs. Open it to see the chart.'
+
+export const isSweep = ({ view }: RunSlide): boolean => view?.tab === 'sweep'
 
 /** Gives `use` a stage of its own, while no talk is being presented. It ends early if the user goes to another screen. */
 export async function withStage<Result>(use: (stage: Stage) => Promise<Result>): Promise<Result> {
@@ -71,6 +77,9 @@ export async function drawSlide(stage: Stage, slide: OpenedSlide, options: Slide
   if ('figure' in slide) return drawFigure(slide, options)
   const list = findList(slide)
   if (list) return toVerdictSlide({ ...list, text: slide.caption || list.text }, options)
+  const isSweepOnScreen = stage.useStaged.getState()?.slide === slide && finishedSweep(useSweep.getState())
+  if (isSweep(slide) && !isSweepOnScreen)
+    return toTextSlide(slide.caption || slide.label || 'A sweep', [SWEEP_NOTE], options)
   const staged = await showCompletely(stage, slide)
   return drawShownSlide((snapshot) => wordsOfImage(staged, snapshot), options)
 }

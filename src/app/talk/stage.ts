@@ -31,7 +31,7 @@ import {
   useAppState,
 } from '../state/state.ts'
 import { changeView } from '../state/view/changeView.ts'
-import { readStoredView } from '../state/view/storedView.ts'
+import { applyView, readStoredView } from '../state/view/storedView.ts'
 import { changedView } from '../state/view/viewState.ts'
 
 /** A slide whose run is in the app state, with the words that are true of that run. */
@@ -73,6 +73,7 @@ export class Stage {
     this.wanted = slide
     if (this.continuesStory(slide)) {
       this.opened = slide
+      if (slide.kind === 'step') showMoment(slide)
       return this.draw()
     }
     const page = await loadPage(slide.scenario.lab)
@@ -82,7 +83,9 @@ export class Stage {
     const scenario = edited ?? slide.scenario
     const openings = appState().openings + 1
     const stored = readStoredView(setView(scenario, edited ? withoutMoment(slide.view) : slide.view), openings)
-    const view = edited ? changedView(stored, { baselineScenario: slide.scenario, picksRange: true }) : stored
+    // A stored step without a range shows the whole run.
+    const picksRange = slide.kind !== 'step' && stored.fitted.picksRange
+    const view = changedView(stored, edited ? { baselineScenario: slide.scenario, picksRange: true } : { picksRange })
     this.opened = slide
     this.useStaged.setState(undefined, true)
     setStateBeforeSlides(withoutSlides(appState()), openings)
@@ -93,10 +96,13 @@ export class Stage {
     )
   }
 
-  /** The automatic steps of one run follow each other without running it again. */
+  /** The steps of one run follow each other without running it again. */
   private continuesStory({ kind, scenario, view }: RunSlide): boolean {
     const last = this.useStaged.getState()?.slide
-    if (!last || !isAutomaticKind(last.kind) || !isAutomaticKind(kind)) return false
+    if (!last) return false
+    const areAutomatic = isAutomaticKind(last.kind) && isAutomaticKind(kind)
+    const areStoredSteps = last.kind === 'step' && kind === 'step' && !this.edits.has(scenario)
+    if (!areAutomatic && !areStoredSteps) return false
     const listRunKeys = ({ question, compared, drawnRun, situation }: View = {}): unknown[] => [
       question,
       compared,
@@ -137,6 +143,13 @@ export class Stage {
     const claim = isEdited ? undefined : leadingClaimOf(slide.claim, slide.scenario, view.chosen.compared)
     this.useStaged.setState({ slide, isEdited, step, claim }, true)
   }
+}
+
+/** Gives the run that is shown the view of a slide, and keeps what the page has chosen for that run. */
+function showMoment({ scenario, view }: RunSlide): void {
+  const { chosen, fitted } = appState().view
+  const { question, baselineScenario } = chosen
+  applyView(setView(scenario, view), { question, baselineScenario, extraTimers: fitted.extraTimers, picksRange: false })
 }
 
 function findStep(slide: RunSlide, run: StoredRun, isEdited: boolean): AutomaticStep | undefined {
