@@ -63,7 +63,7 @@ test.describe(() => {
 for (const [link, ownPanel] of [
   ['c1.two-dead.1', 'p.timeline-name'],
   ['c1.mute.1', 'p.timeline-name'],
-  ['c1.five.1', '#presenting'],
+  ['c1.five.1', 'p.timeline-name'],
   ['c1.kip101.1', '#partition'],
 ])
   test(`all panels of ${link} are filled in the first render`, async ({ page }) => {

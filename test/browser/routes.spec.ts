@@ -71,7 +71,7 @@ async function settle(page) {
   await expect
     .poll(
       async () => {
-        const isLoaded = (await page.locator('h1').count()) > 0
+        const isLoaded = (await page.locator('h1', { hasNotText: 'Computing…' }).count()) > 0
         const now = { screen: await screenOf(page), url: page.url() }
         const isSame = JSON.stringify(now) === JSON.stringify(last)
         last = now
@@ -235,8 +235,8 @@ test('a lesson keeps its solution, and is done only when it was taken', async ({
   await goTo('learn/record/99')(page)
   await page.locator('.lesson-text').waitFor()
   await button(page, 'Learn').click()
-  await expect(page.locator('.overview-lessons')).toContainText('KIP-19')
-  await expect(page.locator('.overview-lessons')).not.toContainText('Done')
+  await expect(page.locator('ol.overview-lessons')).toContainText('KIP-19')
+  await expect(page.locator('ol.overview-lessons')).not.toContainText('Done')
   await goTo('learn/request-timeout/6')(page)
   await expect(field).toHaveValue('10000')
 })
@@ -245,7 +245,7 @@ test('a slide beyond the last opens the last, and an address that changes during
   page,
 }) => {
   await openLab(page, 'kip-19/slide/999')
-  await expect(page.locator('.step-buttons')).toContainText('12 of 12')
+  await expect(page.locator('.step-buttons')).toContainText('13 of 13')
   await page.goto('about:blank')
   await page.goto('/', { waitUntil: 'domcontentloaded' })
   await goTo('learn')(page)

@@ -129,7 +129,8 @@ test('stored steps share an axis, and an edit in Present lasts only for those wi
   await openLab(page, 'c1.frozen.1')
   const first = linkedScenario(page)
   await enter(page, 'Request timeout', '60 s')
-  await expect.poll(() => encode(linkedScenario(page))).not.toBe(encode(first))
+  // The page makes the run longer for this value.
+  await expect.poll(() => linkedScenario(page).until).not.toBe(first.until)
   const { view: _, ...second } = linkedScenario(page)
   const steps = [first, second].map((scenario, n) => ({
     text: `Step ${n}`,
