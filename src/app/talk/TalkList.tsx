@@ -19,6 +19,7 @@ import ShareMenu from '../share/ShareMenu.tsx'
 import { navigateToTalk } from '../state/addressBar.ts'
 import { startPresenting } from '../state/presentation.ts'
 import { reportDrawn } from '../state/run.ts'
+import { setShareStatus } from '../state/shareStatus.ts'
 import { addSlides } from './addSlides.ts'
 import { openSlides } from './openSlides.ts'
 import { setOwnTalk, useOwnTalk } from './ownTalk.ts'
@@ -66,13 +67,11 @@ function OtherTalk({ name, talk }: { readonly name: string; readonly talk: Talk 
   const opened = useOpened(useCallback(() => openSlides(talk.slides), [talk.slides]))
   const isDamaged = (index: number): boolean => opened !== undefined && 'isDamaged' in opened[index]
   function copy(): void {
-    if (
-      addSlides(
-        talk.slides.filter((_, index) => !isDamaged(index)),
-        talk.title,
-      )
-    )
-      void navigateToTalk()
+    const intactSlides = talk.slides.filter((_, index) => !isDamaged(index))
+    if (!addSlides(intactSlides, talk.title)) return
+    // The list shows the new slides, so it needs no confirmation.
+    setShareStatus(undefined)
+    void navigateToTalk()
   }
   return (
     <>
