@@ -7,11 +7,11 @@ import { expect, test } from 'vitest'
 const inLayer = (layer, folders) => folders.split(' ').map((folder) => `${layer}/${folder}`)
 
 const order = [
-  ...inLayer('base', 'core kafka scenario runs'),
+  ...inLayer('base', 'core kafka scenario talk runs'),
   'simulation',
   ...inLayer(
     'analysis',
-    'results trials causes answer advice export sweep choose configFiles learn present documents workers',
+    'results trials causes answer advice export sweep choose configFiles learn present documents talk workers',
   ),
   ...inLayer('drawing', 'timeline svg machine cluster messages steps image chart htmlFile'),
   ...['app', 'labs/shared', 'labs', 'tools', 'entry'],

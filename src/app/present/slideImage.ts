@@ -39,7 +39,7 @@ export function drawEachStep(steps: readonly AutomaticStep[], options: SlideOpti
   }
 }
 
-export function wordsOfStep({ kind, caption, text }: AutomaticStep, snapshot: Snapshot): SlideWords {
+function wordsOfStep({ kind, caption, text }: AutomaticStep, snapshot: Snapshot): SlideWords {
   if (kind === 'answer') return answerWordsOf(snapshot)
   if (kind === 'live') return { ...answerWordsOf(snapshot), caption: text }
   return { caption, sentence: [text], namesTime: kind === 'machine' }

@@ -22,7 +22,7 @@ import { ComparisonTable } from './ComparisonTable.tsx'
 import { FigurePicture, FigureWords } from './FigureSlide.tsx'
 import { findList, type OpenedSlide } from './openSlides.ts'
 import { drawSlide, drawSlides } from './slideImages.ts'
-import { Stage } from './stage.ts'
+import { SlideStage } from './stage.ts'
 import { captionOfStaged, wordsOfStaged } from './stagedWords.ts'
 import './talk.css'
 
@@ -38,7 +38,7 @@ type Props = {
 export function TalkPlayer({ title, slides: stored, add, sharedAddress }: Props) {
   // A figure has its values in itself, so an edit replaces its slide.
   const [slides, setSlides] = useState(stored)
-  const [stage] = useState(() => new Stage())
+  const [stage] = useState(() => new SlideStage())
   const [index, setIndex] = useState(() => Math.min(namedSlide(), slides.length - 1))
   const route = useRoute()
   // biome-ignore lint/correctness/useExhaustiveDependencies: the user can type another number into the address.

@@ -14,7 +14,7 @@ import { currentSnapshot } from '../share/snapshot.ts'
 import { type FigureSlide, findList, type OpenedSlide } from './openSlides.ts'
 import { toAddressSlide } from './shownSlide.ts'
 import { isSweep, productWordsOf, runFigure, SWEEP_NOTE, showCompletely, withStage } from './slideImages.ts'
-import type { Stage } from './stage.ts'
+import type { SlideStage } from './stage.ts'
 import { captionOfStaged } from './stagedWords.ts'
 
 const write = (...blocks: Block[]): string => blocksToMarkdown(blocks, () => undefined)
@@ -29,7 +29,7 @@ export function toTalkMarkdown(title: string, slides: readonly OpenedSlide[]): P
   })
 }
 
-async function writeSlide(stage: Stage, slide: OpenedSlide): Promise<string> {
+async function writeSlide(stage: SlideStage, slide: OpenedSlide): Promise<string> {
   if ('heading' in slide)
     return write(heading(2, slide.heading), ...linesOfText(slide.text).map((line) => paragraph(line)))
   return 'figure' in slide ? writeFigure(slide) : writeRunSlide(stage, slide)
@@ -44,7 +44,7 @@ async function writeFigure(slide: FigureSlide): Promise<string> {
   )
 }
 
-async function writeRunSlide(stage: Stage, slide: RunSlide): Promise<string> {
+async function writeRunSlide(stage: SlideStage, slide: RunSlide): Promise<string> {
   const { address, label = '' } = toAddressSlide(slide)
   if (isSweep(slide)) return write(heading(2, slide.caption || label), paragraph(SWEEP_NOTE)) + writeLink(address)
   const list = findList(slide)

@@ -37,7 +37,7 @@ export function findRunKeys(state: AppState): View {
 }
 
 /** Returns the scenario of a slide with its view, without what is beyond the end of its run. */
-export const scenarioOfSlide = ({ scenario, view }: RunSlide): Scenario =>
+const scenarioOfSlide = ({ scenario, view }: RunSlide): Scenario =>
   setUntil(setView(setSteps(scenario, []), view), scenario.until)
 
 /** Two pictures of one scenario need different names in the list. */

@@ -20,7 +20,7 @@ import { useVisits } from '../state/shownRoute.ts'
 import { appState, type StoredRun } from '../state/state.ts'
 import { finishedSweep, useSweep } from '../state/sweep.ts'
 import { type FigureSlide, findList, type OpenedSlide } from './openSlides.ts'
-import { Stage, type StagedSlide } from './stage.ts'
+import { SlideStage, type StagedSlide } from './stage.ts'
 import { captionOfStaged, wordsOfStaged } from './stagedWords.ts'
 
 /** A sweep can take minutes, so an export does not run it. The headline of its scenario would be about something else. */
@@ -29,8 +29,8 @@ export const SWEEP_NOTE = 'This slide is a chart of many runs. Open it to see th
 export const isSweep = ({ view }: RunSlide): boolean => view?.tab === 'sweep'
 
 /** Gives `use` a stage of its own, while no talk is being presented. It ends early if the user goes to another screen. */
-export async function withStage<Result>(use: (stage: Stage) => Promise<Result>): Promise<Result> {
-  const stage = new Stage()
+export async function withStage<Result>(use: (stage: SlideStage) => Promise<Result>): Promise<Result> {
+  const stage = new SlideStage()
   const end = stage.begin()
   const unsubscribe = useVisits.subscribe(end)
   try {
@@ -42,7 +42,7 @@ export async function withStage<Result>(use: (stage: Stage) => Promise<Result>):
 }
 
 /** Shows a slide, and waits for the table if it is a comparison. Rejects if its run fails, or if another slide comes first. */
-export async function showCompletely(stage: Stage, slide: RunSlide): Promise<StagedSlide> {
+export async function showCompletely(stage: SlideStage, slide: RunSlide): Promise<StagedSlide> {
   if (stage.useStaged.getState()?.slide !== slide) await stage.show(slide)
   if (isComparison(appState().run)) await whenTested()
   const staged = stage.useStaged.getState()
@@ -63,7 +63,7 @@ function whenTested(): Promise<void> {
 }
 
 export async function drawSlides(
-  stage: Stage,
+  stage: SlideStage,
   slides: readonly OpenedSlide[],
   options: SlideOptions,
 ): Promise<SvgImage[]> {
@@ -72,7 +72,7 @@ export async function drawSlides(
   return images
 }
 
-export async function drawSlide(stage: Stage, slide: OpenedSlide, options: SlideOptions): Promise<SvgImage> {
+export async function drawSlide(stage: SlideStage, slide: OpenedSlide, options: SlideOptions): Promise<SvgImage> {
   if ('heading' in slide) return toTextSlide(slide.heading, linesOfText(slide.text), options)
   if ('figure' in slide) return drawFigure(slide, options)
   const list = findList(slide)

@@ -42,7 +42,7 @@ export type StagedSlide = {
   readonly claim: LeadingClaim | undefined
 }
 
-export class Stage {
+export class SlideStage {
   /** Undefined until the run of the wanted slide has arrived. */
   readonly useStaged = create<StagedSlide | undefined>()(() => undefined)
   /** The presenter's values, by those of the slides. */

@@ -28,10 +28,12 @@ test('the changes for acks=1 have the cost of a failure that the review does not
   const review = perform(withTables(perform(reviewOf(questionOf(['broker-crashes', 'follower-stalls'], { acks: 1 })))))
   const [{ gain, cost, table }] = reviewReportOf(review).changes
   expect([gain, cost]).toEqual([expect.stringMatching(/^Records lost: .* → 0, if/), expect.stringMatching(/→.*, if/)])
+  expect(cost).toContain('Each write waits for the followers.')
   expect(table).toMatch(/^#c1\./)
   const options = { date: '2026-01-02', urlOf: () => undefined }
   for (const text of [reviewMarkdownOf(review, options), laterTablesTextOf(review, options)])
-    expect(text.replace(/\s+/g, ' ')).toContain(`Cost: ${cost.slice(0, -1)}`)
+    for (const sentence of `Cost: ${cost.slice(0, -1)}`.split('. '))
+      expect(text.replace(/\s+/g, ' ')).toContain(sentence)
 })
 
 test('the cost of the user’s own delivery timeout is the later error, with its value', () => {
