@@ -160,9 +160,7 @@ test('the unlucky starts of one variant are compared with those of the other', a
   const faults = [0, 1].map((node) => ({ kind: 'black hole', at: 0, node }))
   const limited = await compare('client', { nodes: 4, faults }, { config: { 'max.block.ms': 15_000 } })
   expect(limited.headline).toMatch(/ after 15 s with the proposal, and succeeds after 2\d s today$/)
-  expect(normalizeSpaces(limited.verdict.cost.text)).toMatch(
-    /: up to 2\d s → fails after 15 s in \d+ of 100 runs$/,
-  )
+  expect(normalizeSpaces(limited.verdict.cost.text)).toMatch(/: up to 2\d s → fails after 15 s in \d+ of 100 runs$/)
 })
 
 test('one more election in seven has no mark', async () => {
