@@ -61,8 +61,11 @@ const PUNCTUATION = /[.,;:!?)\]>'"/]+$/
 const COURSE = /^learn([/?]|$)/
 /** Matches `talk` and `talk/timeouts`. */
 const TALK = /^talk(?:\/([^\s/]*)\S*)?(?:\s|$)/
-/** Matches `/slide/3`, also if it is cut, as in `/sli`. Like the next one, it ends a link, but text can follow it. */
-const SLIDE = /\/(?:slide(?:\/(\d{1,9}))?|slid|sli|sl|s)(?=[^\w\s&=]*(?:\s|$))/
+/**
+ * Matches `/slide/3`, also if it is cut, as in `/sli`. Like the next one, it ends a link, but text can follow it. `/s` counts
+ * only at the end of a bare address, because a pasted message can say `50 records/s`.
+ */
+const SLIDE = /\/(?:slide(?:\/(\d{1,9}))?|slid|sli|sl|s$(?<=^\S+))(?=[^\w\s&=]*(?:\s|$))/
 /** Matches `/claims` and `/kip-601/3`. */
 const CLAIMS = /\/(?:claims|((?:kip|kafka)-\d+\/\d+))(?=[^\w\s&=]*(?:\s|$))/
 

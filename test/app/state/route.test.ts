@@ -51,6 +51,15 @@ test.each(['/s', '/sli', '/slide', '/slide/'])('#kip-19%s is the first slide, an
   expect(readAddress(`kip-19${end}`)).toEqual({ link: 'kip-19', route: { screen: 'slides', slide: 0 }, isCut: true }),
 )
 
+test.each([
+  ['At 50 records/s, see https://example.org/#c1.offline.1', 'lab'],
+  ['See https://example.org/#c1.offline.1 at 50 records/s', 'lab'],
+  ['At 50 records/s, see https://example.org/#c1.offline.1/slide/3', 'slides'],
+])('the rate in %j is no slide that was cut', (text, screen) => {
+  expect(findAddress(text).route.screen).toBe(screen)
+  expect(findAddress(text).isCut).toBeUndefined()
+})
+
 test.each(['# check this later', 'acks=all #learn more', 'check'])('%j is no pasted address', (text) =>
   expect(findAddress(text)).toBeUndefined(),
 )
