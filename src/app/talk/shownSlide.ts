@@ -23,6 +23,8 @@ export function slideOfState(state: AppState): RunSlide {
 /** Returns the keys of a view that say which run is drawn, and which of its variants and lanes. */
 export function findRunKeys(state: AppState): View {
   const { question, provisional, pinned, was, compared, situation, drawnRun } = scenarioWithView(state).view ?? {}
+  // Right after a scenario is opened, the run is still that of the one before.
+  const run = state.run?.openings === state.openings ? state.run : undefined
   // The table chooses no run during a presentation, so a slide names the one that it has chosen.
   const keys = {
     question,
@@ -31,14 +33,13 @@ export function findRunKeys(state: AppState): View {
     was,
     compared,
     situation,
-    drawnRun: state.run?.chosenCase?.index ?? drawnRun,
+    drawnRun: run?.chosenCase?.index ?? drawnRun,
   }
   return Object.fromEntries(Object.entries(keys).filter(([, value]) => value !== undefined))
 }
 
 /** Returns the scenario of a slide with its view, without what is beyond the end of its run. */
-const scenarioOfSlide = ({ scenario, view }: RunSlide): Scenario =>
-  setUntil(setView(setSteps(scenario, []), view), scenario.until)
+const scenarioOfSlide = ({ scenario, view }: RunSlide): Scenario => setUntil(setView(scenario, view), scenario.until)
 
 /** Two pictures of one scenario need different names in the list. */
 function writeLabel({ scenario, view }: RunSlide): string {
