@@ -1,14 +1,15 @@
-// Generates docs/reference.md from the declarations of fields, faults, measures and checks.
+// Generates docs/reference.md from the declarations of fields, faults, measures, checks and releases.
 
 import { allSwitchTexts } from '../../src/app/modeled/labTexts.ts'
 import { groupBy } from '../../src/base/core/groupBy.ts'
 import { formatDuration } from '../../src/base/core/text/duration.ts'
+import { describesChange, joinNotes } from '../../src/base/kafka/releaseNotes.ts'
 import { faultFieldsOf } from '../../src/base/scenario/faultFields.ts'
 import type { FaultKindRecord } from '../../src/base/scenario/faultKind.ts'
 import { faultLengthField } from '../../src/base/scenario/faults.ts'
 import { type FieldSet, schemaOf } from '../../src/base/scenario/fields/field.ts'
 import type { Lab } from '../../src/base/scenario/lab.ts'
-import { loadAll } from '../../src/base/scenario/labs.ts'
+import { loadAll, partOf } from '../../src/base/scenario/labs.ts'
 import { limits } from '../../src/base/scenario/limits.ts'
 import { scenarioSchema } from '../../src/base/scenario/schema/scenario.ts'
 import { parse } from '../../src/entry/library/index.ts'
@@ -148,6 +149,20 @@ const checkBlocks = (): Block[] => [
   checkItems(Object.values(librdkafkaTexts)),
 ]
 
+const releaseItems = ({ name }: Lab): string[] =>
+  Object.entries(partOf(name, 'releaseNotes'))
+    .filter(([, notes]) => describesChange(notes))
+    .map(([release, notes]) => item(`${code(release)}: ${prose(joinNotes(notes))}`))
+
+const releaseBlocks = (): Block[] => [
+  '## Releases',
+  'These are the simulated changes of each [Kafka release](releases.md). A release that is not listed behaves like the one before it.',
+  ...[...groupBy(labs, (lab) => releaseItems(lab).join('\n'))].flatMap(([list, same]) => [
+    `### Releases in ${same.map(({ title }) => title).join(' and ')}`,
+    list,
+  ]),
+]
+
 /** Matches an item whose help is longer than a link to it, such as "- `latency` (0 to 60 s): The time that …". */
 const ITEM_WITH_LONG_HELP = /^( *- (`[^`]+`)(?: \(.*?\))?: )(.{70,})$/gm
 
@@ -175,10 +190,11 @@ export function referenceText(): string {
   const blocks = [
     '# Reference',
     '<!-- Generated from the declarations by: npx vitest run test/docs/reference -u -->',
-    'This page lists the [fields](#fields) and [faults](#faults) of a [scenario file](scenario.md), the [measures](#measures) of a run, and the [checks](#checks) of a configuration.',
+    'This page lists the [fields](#fields) and [faults](#faults) of a [scenario file](scenario.md), the [measures](#measures) of a run, the [checks](#checks) of a configuration, and the changes of Kafka’s [releases](#releases).',
     ...withoutRepeatedHelp([...fieldBlocks(), ...faultBlocks()]),
     ...measureBlocks(),
     ...checkBlocks(),
+    ...releaseBlocks(),
   ]
   return `${blocks
     .map((block) => [block].flat().join('\n'))
