@@ -1,8 +1,9 @@
 // npm test: runs the checks of the source, the unit tests and the browser tests side by side. The last line is
 // "N passed, N failed". A check that is not a test runner counts as 1 test. Linux runs each test, so a skipped one
 // counts as failed there. Without --all, it runs a sample (the files in sampleTests.mjs, a tenth of their cases,
-// and the browser tests with the tag @sample). With --all, it runs each file, and samples only the inputs of laws
-// (test/support/sample.ts). With --quick, it runs only the types, the linter and QUICK_TESTS.
+// and the browser tests with the tag @sample). With --all, it runs each file, with a sample of the inputs of laws
+// (test/support/sample.ts) and without the further whole runs (test/support/wholeRuns.ts).
+// With --quick, it runs only the types, the linter and QUICK_TESTS.
 // With --all and parts of paths, it runs only the unit tests in those files.
 
 import { execFileSync, spawn } from 'node:child_process'
@@ -203,7 +204,7 @@ async function checkPage() {
     return note('browser: skipped because the build failed', false, undefined, '')
   await check(
     'browser',
-    `playwright test --forbid-only${isSample ? ' --grep=@sample' : ''} --workers=${workers} --reporter=list,json`,
+    `playwright test --forbid-only ${isSample ? '--grep=@sample' : '--grep-invert=@whole'} --workers=${workers} --reporter=list,json`,
     {
       count: playwrightCounts,
       also: { PLAYWRIGHT_JSON_OUTPUT_NAME: `${results}/playwright.json` },

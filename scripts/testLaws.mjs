@@ -1,4 +1,5 @@
-// npm run test:laws: runs the laws with all their inputs. A file with laws imports fast-check, the seed or sample.ts,
+// npm run test:laws: runs the laws with all their inputs, and the whole runs that test:all leaves out.
+// A file with laws imports fast-check, the seed or sample.ts,
 // directly or through other files in test/. Arguments are passed to Vitest. With arguments, the browser's laws are left out.
 
 import { spawnSync } from 'node:child_process'
@@ -24,7 +25,11 @@ for (const each of seeded) for (const [file, names] of imports) if (names.includ
 
 const files = [...seeded].filter((file) => /\.test\.tsx?$/.test(file))
 const vitest = ['node_modules/vitest/vitest.mjs', 'run', ...files, '--update=none', ...process.argv.slice(2)]
-const specs = [...seeded].filter((file) => file.endsWith('.spec.ts')).map((file) => basename(file))
+const hasWholeRun = (file) => readFileSync(join(root, file), 'utf8').includes("'@whole'")
+const specs = imports
+  .map(([file]) => file)
+  .filter((file) => file.endsWith('.spec.ts') && (seeded.has(file) || hasWholeRun(file)))
+  .map((file) => basename(file))
 
 chooseLawsSeed()
 const env = { ...process.env, NODE_ENV: 'test', TEST_SAMPLE: '' }

@@ -1,6 +1,7 @@
 // The address says what is shown, so another window that opens it shows the same slide, lesson or claim.
 
 import { expect } from '@playwright/test'
+import { sampledInputs } from '../support/sample.ts'
 import { holdTrials, openLab } from './lab.ts'
 import { startWorkersOnDemand, test } from './sharedTab.ts'
 
@@ -26,7 +27,7 @@ async function expectSameAtAddress(page, other) {
 
 test.beforeEach(holdTrials)
 
-for (const document of DOCUMENTS) {
+for (const document of sampledInputs(DOCUMENTS)) {
   test(`each slide of ${document} has an address`, async ({ page, context }) => {
     test.slow()
     const other = await openOther(context)
@@ -75,10 +76,11 @@ test('the link beside a title opens its lesson, and each step has an address', a
   const other = await openOther(context)
   await openLab(page, 'unanswered-request')
   await page.getByRole('link', { name: 'New to this? Take the lesson' }).click()
+  const openedSteps = sampledInputs([5, 1, 2, 3, 4, 6, 7])
   for (let number = 1; number <= 7; number++) {
     await expect(page.getByRole('progressbar', { name: `Step ${number} of 7` })).toBeVisible()
     await expect(page.locator('.lesson-text')).not.toBeEmpty()
-    await expectSameAtAddress(page, other)
+    if (openedSteps.includes(number)) await expectSameAtAddress(page, other)
     if (await page.getByRole('button', { name: 'Show me' }).isVisible()) await page.keyboard.press('ArrowRight')
     await page.locator('.step-buttons .primary').click()
   }

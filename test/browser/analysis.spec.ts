@@ -35,7 +35,7 @@ test('the cost of an entry opens the table that has the same line', async ({ pag
   await expect(headline(page)).toContainText(/Cost.*→.*if.the.leader.is.killed/, { timeout: 60_000 })
 })
 
-test('an entry opens the sweep of its setting', async ({ page }) => {
+test('an entry opens the sweep of its setting', { tag: '@whole' }, async ({ page }) => {
   await openLab(page)
   await page.getByRole('tab', { name: 'What to set' }).click()
   await page.getByRole('button', { name: 'Find the safe range' }).last().click()

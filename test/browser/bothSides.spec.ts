@@ -71,9 +71,9 @@ test('two numbers give a range and a line to paste, and the keyboard reaches the
   await expect(grip).toHaveAttribute('aria-valuenow', '21000')
 })
 
-test('a lab starts with a range for the variant that has the timeout, and a click opens the deciding run', async ({
-  page,
-}) => {
+test('a lab starts with a range for the variant that has the timeout, and a click opens the deciding run', {
+  tag: '@whole',
+}, async ({ page }) => {
   await openLab(page, 'c1.offline.1')
   await chooseFromSweep(page)
   await finished(page)
@@ -104,7 +104,9 @@ test('another variant has its own answer, and the grip changes only that one', a
   await expect(page).not.toHaveURL(/v2\.request\.timeout\.ms=/)
 })
 
-test('on a phone, the reasons are below the chart, and a lesson ends with the learner’s value', async ({ page }) => {
+test('on a phone, the reasons are below the chart, and a lesson ends with the learner’s value', {
+  tag: '@whole',
+}, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openLab(page, GROUP)
   await finished(page)

@@ -109,6 +109,7 @@ for (const [index, slides] of talks.entries())
     browser,
   }) => {
     const talk = { title: '</title>A talk', slides: [{ heading: '<b>Start', text: 'One\n<i>Two' }, ...slides] }
+    await holdTrials({ page })
     await openLab(page, `talk/${encodeTalk(talk)}`)
     await page.getByRole('button', { name: 'Copy and change' }).click()
     await expect(page).toHaveURL(/#talk$/)
@@ -120,6 +121,7 @@ for (const [index, slides] of talks.entries())
     for (const [n, { caption = '' }] of slides.entries()) expect(expected[n + 1][0]).toContain(caption)
 
     const linked = await (await browser.newContext()).newPage()
+    await holdTrials({ page: linked })
     await linked.goto(link)
     expect(await readSlides(linked)).toEqual(expected)
     const file = await openFromDisk(browser, path)
@@ -195,7 +197,10 @@ test('a damaged file says so, and still shows its result', async ({ browser }) =
   await expect(headline(page)).toContainText(/262\ss/)
 })
 
-test('the file of a sweep opens the sweep, the course and the configuration check', async ({ page, browser }) => {
+test('the file of a sweep opens the sweep, the course and the configuration check', { tag: '@whole' }, async ({
+  page,
+  browser,
+}) => {
   await openLab(page, 'c1.sweep-acks.1')
   await page.locator('.sweep[aria-busy=false]').waitFor()
   const answer = await headline(page).textContent()
@@ -218,10 +223,9 @@ test('the file of a sweep opens the sweep, the course and the configuration chec
   expect(file.problems).toEqual([])
 })
 
-test('a review has the picture of its failure that misses a requirement in its file and in print', async ({
-  page,
-  browser,
-}) => {
+test('a review has the picture of its failure that misses a requirement in its file and in print', {
+  tag: '@whole',
+}, async ({ page, browser }) => {
   test.slow()
   const variants = [{ kafka: '3.9', config: { 'delivery.timeout.ms': 8000, 'request.timeout.ms': 5000 } }]
   const proposals = [{ variant: 0, set: ['delivery.timeout.ms=60 s'] }]

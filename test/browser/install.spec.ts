@@ -8,7 +8,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { test as base, expect, type Page } from '@playwright/test'
-import { isSampled } from '../support/sample.ts'
+import { sampledInputs } from '../support/sample.ts'
 import { headline } from './lab.ts'
 import { SMALL_SYSTEM } from './smallSystem.ts'
 
@@ -124,10 +124,10 @@ function expectSameResultWithThreads(folder: string, command: string): void {
   // With fewer than 3 cores, a run of this size starts no threads.
   const [alone, inThreads] = [1, 3].map((cores) => {
     const setCores = `import os from 'os'; import m from 'module'; os.availableParallelism = () => ${cores}; m.syncBuiltinESMExports()`
-    return [
-      ['run', 'rebootstrap'],
+    return sampledInputs([
       ['review', JSON.stringify(SMALL_SYSTEM), '--format', 'json'],
-    ].map((args) => output(folder, 'node', '--import', `data:text/javascript,${setCores}`, command, ...args))
+      ['run', 'rebootstrap'],
+    ]).map((args) => output(folder, 'node', '--import', `data:text/javascript,${setCores}`, command, ...args))
   })
   expect(inThreads).toEqual(alone)
 }
@@ -155,10 +155,8 @@ test('the packed file has a working command, page and library, and no sources', 
   expectLibraryExample(dirname(modules))
 })
 
-// It builds everything a second time, so only test:laws runs it.
-const wholeBuildTest = isSampled ? () => undefined : test
-
-wholeBuildTest('an install from a git URL builds a working command and page', async ({ folder, page }) => {
+// It builds everything a second time.
+test('an install from a git URL builds a working command and page', { tag: '@whole' }, async ({ folder, page }) => {
   // A new repository includes uncommitted changes, and works if the checkout is shallow.
   const repository = join(folder, 'repository')
   const git = (...args: string[]) => output(root, 'git', `--git-dir=${repository}`, `--work-tree=${root}`, ...args)

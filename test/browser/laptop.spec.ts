@@ -24,7 +24,7 @@ for (const [width, height] of [
   }) => {
     test.slow()
     await page.setViewportSize({ width, height })
-    for (const link of [...documentLinks, ...(height === 650 ? links : sampledInputs(links))]) {
+    for (const link of [...documentLinks, ...sampledInputs(links)]) {
       await openLab(page, link)
       await framesLater(page)
       await framesLater(page)

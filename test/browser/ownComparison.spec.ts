@@ -1,6 +1,7 @@
 // The question of a design review, from the first screen. Filling in a field counts as one action.
 
 import { expect, type Locator, type Page } from '@playwright/test'
+import { sampledInputs } from '../support/sample.ts'
 import { linkedScenario } from './gestures.ts'
 import { holdTrials, openLab, pictured, reopen } from './lab.ts'
 import { test } from './sharedTab.ts'
@@ -56,7 +57,7 @@ function keyboard(page: Page): Hands {
   }
 }
 
-for (const handsOf of [pointer, keyboard])
+for (const handsOf of sampledInputs([keyboard, pointer]))
   test(`a cluster, a fault and a proposal take at most ${MAX_ACTIONS} actions by ${handsOf.name}`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 650 })
     await openLab(page, '')

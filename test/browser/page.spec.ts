@@ -143,7 +143,7 @@ test('playback stops at the end of the run', async ({ page }) => {
   await expect(playhead).toHaveAttribute('aria-valuenow', '300000')
 })
 
-test('a run that reaches the event limit stops with a notice', async ({ page }) => {
+test('a run that reaches the event limit stops with a notice', { tag: '@whole' }, async ({ page }) => {
   test.slow()
   await openLab(page, 'c1.all-dead.1')
   await openSettings(page)

@@ -94,7 +94,7 @@ test('the marked lines are those of the open finding, behind wrapped and scrolle
   }
 })
 
-test('All timers opens by keyboard, and runs with the values of the file', async ({ page }) => {
+test('All timers opens by keyboard, and runs with the values of the file', { tag: '@whole' }, async ({ page }) => {
   await paste(page, 'acks=all\nrequest.timeout.ms=7000\ndelivery.timeout.ms=23000\ncompression.type=lz4')
   await page.getByText('All timers of this producer').press('Enter')
   const figure = page.locator('.all-timers')

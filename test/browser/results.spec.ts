@@ -111,7 +111,7 @@ test('an edit returns from a chosen run to that of the scenario', async ({ page 
   await expect(page).not.toHaveURL(/drawnRun/)
 })
 
-test('the recipient of a comparison gets the table', async ({ page }) => {
+test('the recipient of a comparison gets the table', { tag: '@whole' }, async ({ page }) => {
   await compareClients(page)
   await page.waitForURL(/librdkafka.*compared=2,3/)
   await reopen(page)

@@ -6,11 +6,11 @@ import { expect } from '@playwright/test'
 import { uniform } from '../../src/base/core/random.ts'
 import { decodeTalk } from '../../src/base/talk/link.ts'
 import { SEED } from '../support/propertySeed.ts'
-import { sampledRuns } from '../support/sample.ts'
+import { isSampled, sampledRuns } from '../support/sample.ts'
 import { copyFromShare, headline, holdTrials, openLab, tested } from './lab.ts'
 import { test } from './sharedTab.ts'
 
-const STEPS = 8
+const STEPS = isSampled ? 3 : 8
 
 test.use({ hasOwnTab: true, reducedMotion: 'reduce' })
 test.beforeEach(holdTrials)

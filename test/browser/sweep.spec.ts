@@ -108,7 +108,9 @@ test('a limit gives the safe range, a point opens its worst run, and Back return
   await expect(headline(page)).toHaveText(/1.35\ss or more/)
 })
 
-test('the button beside a number sweeps it, and a link holds the edited question', async ({ page }) => {
+test('the button beside a number sweeps it, and a link holds the edited question', { tag: '@whole' }, async ({
+  page,
+}) => {
   await openLab(page, 'c1.e.enough.1&latency=150&faults=0&variants=1&title=&v1.name=.8e21a7f6')
   await tested(page)
   const latency = page.getByRole('textbox', { name: 'Latency' })

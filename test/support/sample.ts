@@ -1,11 +1,11 @@
 // Chooses how many cases a test runs. scripts/test.mjs sets TEST_SAMPLE to `test` or `test:all`.
 //
-//                                                          npm test      test:all      test:laws, vitest, playwright
-//   sampled            recordings, stories, past faults    a tenth       all           all
-//   sampledInputs      the listed inputs of a law          a tenth       a fifth       all
-//   sampledSlowInputs  those, if a fifth takes a minute    a twentieth   a twentieth   all
-//   sampledRuns        the generated inputs of a law       a tenth       a tenth       all
-//   sampledSlowRuns    those, if one takes a minute        a twentieth   a twentieth   all
+//                                                            npm test       test:all       test:laws, vitest, playwright
+//   sampled            recordings, stories, past faults      a tenth        all            all
+//   sampledInputs      the listed inputs of a law            a tenth        a tenth        all
+//   sampledSlowInputs  those, if each takes seconds          a fortieth     a fortieth     all
+//   sampledRuns        the generated inputs of a law         a twentieth    a twentieth    all
+//   sampledSlowRuns    those, if each takes seconds          a fortieth     a fortieth     all
 //
 // So `vitest -u` always writes all snapshots.
 
@@ -33,11 +33,11 @@ export const sampled = <Item>(items: readonly Item[]): readonly Item[] =>
   level === 'test' ? everyNth(items, 10) : items
 
 export const sampledInputs = <Item>(items: readonly Item[]): readonly Item[] =>
-  level === 'test:all' ? everyNth(items, 5, rotation) : sampled(items)
+  isSampled ? everyNth(items, 10, rotation) : items
 
 export const sampledSlowInputs = <Item>(items: readonly Item[]): readonly Item[] =>
-  isSampled ? everyNth(items, 20) : items
+  isSampled ? everyNth(items, 40) : items
 
-export const sampledRuns = (all: number): number => (isSampled ? Math.ceil(all / 10) : all)
+export const sampledRuns = (all: number): number => (isSampled ? Math.ceil(all / 20) : all)
 
-export const sampledSlowRuns = (all: number): number => (isSampled ? Math.ceil(all / 20) : all)
+export const sampledSlowRuns = (all: number): number => (isSampled ? Math.ceil(all / 40) : all)

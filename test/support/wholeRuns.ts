@@ -1,5 +1,6 @@
 // Each feature has one test in test:all that runs its whole analysis, sweep or review with the budget of cases that users
 // get. Further tests of that kind are slow, so only test:laws runs them. A regression test is never one of them.
+// In the browser, such a test has the tag `@whole`.
 
 import { test } from 'vitest'
 import { isSampled } from './sample.ts'

@@ -9,7 +9,7 @@ import type { Scenario } from '../../../src/base/scenario/scenario.ts'
 import { withOnlyVariant } from '../../../src/base/scenario/variantWorld.ts'
 import { parse } from '../../../src/entry/library/index.ts'
 import { gainAndCostOf, ownCostOf, ownGainOf, tableOf, valuesOf } from '../../support/advice.ts'
-import { analyzed } from '../../support/results.ts'
+import { analyzed, withTable } from '../../support/results.ts'
 import { presetScenario } from '../../support/run.ts'
 
 const file = (name: string) => parse(readFileSync(new URL(`${name}.json`, import.meta.url), 'utf8'))
@@ -100,7 +100,7 @@ test('a change that saves the records of a rare run, but lengthens each wait, is
 })
 
 test('a connection that cannot carry the load is a backlog with a cause, and no backoff', () => {
-  const [variant] = reportOf(analyzed(runScenario(file('advice/saturated-link')))).variants
+  const [variant] = reportOf(withTable(runScenario(file('advice/saturated-link')))).variants
   expect(JSON.stringify(variant)).not.toMatch(/a backoff|The cause was not found/)
   expect(JSON.stringify(variant)).toContain('25 s behind earlier requests')
   expect(variant.cause).toEqual({ kind: 'setting', inputs: ['batch.size', 'delivery.timeout.ms'] })

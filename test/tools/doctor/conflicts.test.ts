@@ -1,10 +1,11 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { doctor } from '../../../src/entry/library/index.ts'
+import { readInput } from '../../../src/analysis/configFiles/read.ts'
 import { barsOf } from '../../../src/tools/doctor/bars.ts'
+import { fullReport } from '../../../src/tools/doctor/buildReport.ts'
 import { conflictsIn } from '../../../src/tools/doctor/conflicts.ts'
 import { checkFiles } from '../../support/checkFiles.ts'
-import { configOf } from '../../support/doctor.ts'
+import { configOf, runDirectly } from '../../support/doctor.ts'
 import { sampledRuns } from '../../support/sample.ts'
 
 const keysIn = (bars) => bars.flatMap(({ key, inside }) => [...(key?.endsWith('.ms') ? [key] : []), ...keysIn(inside)])
@@ -27,7 +28,9 @@ test.each(['producer', 'consumer', 'admin', 'broker'])(
           const text = Object.entries(given)
             .map((pair) => pair.join('='))
             .join('\n')
-          const reported = findingsOf(await doctor(text, { component, kafka: '4.4' })).flatMap((each) => each.keys)
+          const options = { component, kafka: '4.4' }
+          const report = await fullReport(readInput(text, options), options, runDirectly)
+          const reported = findingsOf(report).flatMap((each) => each.keys)
           expect(conflictsOf(given).filter((each) => !each.keys.some((key) => reported.includes(key)))).toEqual([])
         },
       ),

@@ -3,12 +3,13 @@
 import { expect, test } from 'vitest'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { parse, review } from '../../../src/entry/library/index.ts'
+import { parse } from '../../../src/entry/library/index.ts'
 import { reasonsOf } from '../../../src/tools/review/formats/reasons.ts'
 import { failureIds } from '../../../src/tools/review/labs/failover/failures.ts'
 import { readReview } from '../../../src/tools/review/question.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
 import { verdictOf } from '../../../src/tools/review/words.ts'
+import { review } from '../../support/smallBudgetEntries.ts'
 import { wholeRunTest } from '../../support/wholeRuns.ts'
 
 /** The only variant of a review with these failures. */
