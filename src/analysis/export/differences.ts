@@ -87,7 +87,7 @@ function settingRows(scenario: Scenario, model: LabModel): InputDifference[] {
 const switchRows = ({ variants }: Scenario): InputDifference[] =>
   [...new Set(variants.flatMap(changedSwitches))].map((name) => ({
     label: switchNamed(name).label,
-    values: variants.map((variant) => formatSwitchValue(switchValue(variant, name) ?? MISSING)),
+    values: variants.map((variant) => formatSwitchValue(switchValue(variant, name))),
   }))
 
 function worldRows(scenario: Scenario): InputDifference[] {

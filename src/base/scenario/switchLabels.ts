@@ -42,9 +42,9 @@ const valueLabels: { readonly [value: string]: string } = {
   'fifties less one': '50 ms steps, 1 step fewer',
 }
 
-/** For example, `yes` or `oldest attempt`. */
+/** For example, `yes` or `oldest attempt`. A release that lacks the switch has no value. */
 export const formatSwitchValue = (value: string | boolean | undefined): string =>
-  valueLabels[String(value)] ?? String(value)
+  value === undefined ? 'not available' : (valueLabels[String(value)] ?? String(value))
 
 /** A value such as `last visited` is clear by itself. Booleans, `none` and relabeled values also need the switch's label. */
 export const shortSwitchText = (name: SwitchName, value: string | boolean | undefined): string =>
