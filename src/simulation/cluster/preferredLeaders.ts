@@ -21,12 +21,15 @@ export class PreferredLeaderCheck {
     this.activeSince = -context.input.workload.controllerAge
   }
 
-  /** The earliest time in ms at which the next check can run, or Infinity if the checks are off. */
-  get earliestAt(): number {
-    const { now, input } = this.context
-    const { leaderCheck } = input.config
-    if (!leaderCheck || this.dueAt < Infinity) return this.dueAt
-    return leaderCheck.isPeriodic ? nextTick(now, this.activeSince, leaderCheck.interval) : now + leaderCheck.interval
+  /**
+   * The earliest time in ms at which a check can run from `time` on, or Infinity if the checks are off. A steady run skips
+   * the time until its end, and so the checks that would have moved nothing.
+   */
+  earliestFrom(time: number): number {
+    const { leaderCheck } = this.context.input.config
+    if (!leaderCheck || (time <= this.dueAt && this.dueAt < Infinity)) return this.dueAt
+    if (this.dueAt < time) return nextTick(time - 1, this.dueAt, leaderCheck.interval)
+    return leaderCheck.isPeriodic ? nextTick(time, this.activeSince, leaderCheck.interval) : time + leaderCheck.interval
   }
 
   /** Schedules a check if a partition lacks its preferred leader, and none is scheduled. */
@@ -35,7 +38,7 @@ export class PreferredLeaderCheck {
     if (!input.config.leaderCheck || this.dueAt < Infinity) return
     if (this.partitions.every(({ leader }, partition) => leader === assignments[partition][0])) return
 
-    const dueAt = this.earliestAt
+    const dueAt = this.earliestFrom(this.context.now)
     this.dueAt = dueAt
     this.context.at(dueAt, () => {
       if (this.dueAt !== dueAt) return

@@ -93,7 +93,7 @@ export function simulateFailover(
       const totals = {
         isChanging: Number(cluster.isChanging),
         awaitedBroker: cluster.faults.awaitedBroker,
-        leaderCheckAt: cluster.controller.leaderCheck.earliestAt,
+        leaderCheckAt: cluster.controller.leaderCheck.earliestFrom(cluster.context.engine.until),
         movesLeader: Number(cluster.controller.movesLeaderBy(Number.MAX_VALUE)),
         ...(group && { isGroupChanging: Number(group.isChanging) }),
       }
