@@ -135,7 +135,7 @@ export function describeFateOfBatch({ trace, world, repeats }: GroupRun, event: 
   if (!hasKind(trace, event, POLL_TIMEOUT)) return undefined
   if (repeats.some((repeat) => repeat > event)) return undefined
   if (!world.config.commitsUnfinished || world.consumers.length === 1) return undefined
-  return `The next owner does not repeat the slow record, because ${OFFSET_STORE_KEY}=true has let the consumer commit it already.`
+  return `The next owner does not repeat the slow record, because the consumer has already stored and committed its offset (${OFFSET_STORE_KEY}).`
 }
 
 /** `event` is the REPEATED event. */
