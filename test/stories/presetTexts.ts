@@ -1,24 +1,23 @@
-// The wording of results and events, on the presets. test/stories has their data.
+// Compares the wording of a lab's results and events with its files in `texts`.
 
-import { expect, test } from 'vitest'
-import { headlineText } from '../../../src/analysis/answer/headline.ts'
-import { headlineOf } from '../../../src/analysis/answer/lead.ts'
-import { normalizeSpaces } from '../../../src/analysis/export/transcript.ts'
-import { comparedOf } from '../../../src/analysis/results/mainMeasure.ts'
-import { notableEvents } from '../../../src/analysis/results/story/notableEvents.ts'
-import { tableTextOf } from '../../../src/analysis/results/text/tableText.ts'
-import { toPlainText } from '../../../src/base/core/text/richText.ts'
-import { declarationOf, ruleOf } from '../../../src/base/core/trace/trace.ts'
-import { allPresets } from '../../../src/base/scenario/findPreset.ts'
-import { labs } from '../../support/labs.ts'
-import { testedPreset } from '../../support/presetRuns.ts'
-import { transcript } from '../../support/transcript.ts'
+import { expect } from 'vitest'
+import { headlineText } from '../../src/analysis/answer/headline.ts'
+import { headlineOf } from '../../src/analysis/answer/lead.ts'
+import { normalizeSpaces } from '../../src/analysis/export/transcript.ts'
+import { comparedOf } from '../../src/analysis/results/mainMeasure.ts'
+import { notableEvents } from '../../src/analysis/results/story/notableEvents.ts'
+import { tableTextOf } from '../../src/analysis/results/text/tableText.ts'
+import { toPlainText } from '../../src/base/core/text/richText.ts'
+import { declarationOf, ruleOf } from '../../src/base/core/trace/trace.ts'
+import { allPresets } from '../../src/base/scenario/findPreset.ts'
+import { testedPreset } from '../support/presetRuns.ts'
+import { transcript } from '../support/transcript.ts'
 
 const presetsOf = (lab: string) => allPresets().filter(({ scenario }) => scenario.lab === lab)
 const expectLines = (lines: string[], file: string) =>
   expect(`${normalizeSpaces(lines.join('\n'))}\n`).toMatchFileSnapshot(`texts/${file}.txt`)
 
-test.each(labs)('the headlines and tables of $name', async ({ name }) => {
+export async function expectAnswerTexts(name: string) {
   const lines = presetsOf(name).flatMap(({ id, scenario }) => {
     const run = testedPreset(scenario)
     expect(transcript(run), id).not.toMatch(/undefined|NaN|Infinity|\[object/)
@@ -35,9 +34,9 @@ test.each(labs)('the headlines and tables of $name', async ({ name }) => {
     ]
   })
   await expectLines(lines, `${name}.answers`)
-})
+}
 
-test.each(labs)('a sentence for each kind of event and rule of $name', async ({ name }) => {
+export async function expectEventTexts(name: string) {
   const lines = new Map<string, string>()
   for (const { model, traces } of presetsOf(name).map(({ scenario }) => testedPreset(scenario)))
     for (const trace of traces)
@@ -46,4 +45,4 @@ test.each(labs)('a sentence for each kind of event and rule of $name', async ({ 
         if (!lines.has(key)) lines.set(key, `${key}: ${model.events.sentence(trace, event)}`)
       }
   await expectLines([...lines.values()].sort(), `${name}.events`)
-})
+}

@@ -5,9 +5,11 @@ import { expect, test } from 'vitest'
 import { allPresets } from '../../src/base/scenario/findPreset.ts'
 import type { Scenario } from '../../src/base/scenario/scenario.ts'
 import { clientScenario, fault } from '../support/client/scenario.ts'
+import { labs } from '../support/labs.ts'
 import { testedPreset } from '../support/presetRuns.ts'
 import { sampled } from '../support/sample.ts'
 import { verifyPinnedAdvice } from './pinnedAdvice.ts'
+import { expectAnswerTexts, expectEventTexts } from './presetTexts.ts'
 import { storyOf } from './story.ts'
 
 async function expectStory(scenario: Scenario, name: string) {
@@ -19,6 +21,13 @@ async function expectStory(scenario: Scenario, name: string) {
 test.each(sampled(allPresets()).map((preset) => [preset.id, preset.scenario] as const))('%s', (id, scenario) =>
   expectStory(scenario, id),
 )
+
+// These need the same analyses as the stories, so they are in the same file. `npm test` takes the last lab.
+const labNames = sampled(labs.map(({ name }) => name).reverse())
+
+test.each(labNames)('the headlines and tables of %s', expectAnswerTexts)
+
+test.each(labNames)('a sentence for each kind of event and rule of %s', expectEventTexts)
 
 const stories: readonly (readonly [name: string, file: string, scenario: Scenario])[] = [
   [

@@ -130,7 +130,7 @@ describe('the worst moment of a stall', () => {
     expect(requirements[0].max).toBeGreaterThan(20_000)
   })
 
-  test('is in the curve, which rises with 1.5 times the lag time', () => {
+  wholeRunTest('is in the curve, which rises with 1.5 times the lag time', () => {
     const { variants } = sweptSides(parse(stalled(30_000)), { timeout: LAG, limit: 20_000, delay: 6000 })
     // The follower last caught up shortly before its stall of 6 s, so 6.1 s is too short in a few runs.
     expect(variants[0].safe).toEqual([{ from: 6200, to: 13_000 }])
@@ -234,7 +234,7 @@ test.each([
   expect(sidesFindings.suggested.at).toBeLessThanOrEqual(Math.max(ownPosition, 2 * safe[0].from))
 })
 
-test.each(
+wholeRunTest.each(
   sampledInputs([
     ['broker.session.timeout.ms', 25_000, 12_000, 'request'],
     ['broker.session.timeout.ms', 60_000, 12_000, undefined],

@@ -23,6 +23,7 @@ import { decode } from '../../../src/base/scenario/link/link.ts'
 import { withOptions } from '../../../src/entry/cli/scenarioOptions.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { SMALL_BUDGET } from '../../support/smallBudget.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 import '../../support/labParts.ts'
 import { sweptSides } from './scenarios.ts'
 
@@ -135,20 +136,23 @@ test('a request timeout that decides when a record fails has an upper end, even 
   expect(variant.safe[0].to).toBeLessThanOrEqual(45_000)
 })
 
-test('if max.block.ms would expire first, the answer raises it too, and both lines together pass verify', () => {
-  const { scenario } = fromFile(JSON.stringify({ lab: 'failover', world: { faults: [] } }))
-  const key = { timeout: 'delivery.timeout.ms', delay: 70_000, limit: 100_000 }
-  const { summary, suggestion } = answerOf(scenario, key)
-  expect(summary).toContain('This range also needs max.block.ms=85000.')
-  expect(suggestion.applied.lines).toEqual(['delivery.timeout.ms=90000', 'max.block.ms=85000'])
-  const statusWith = (set) => {
-    const changed = { ...withOptions(scenario, { set }).scenario, bothSides: key }
-    return verifyReportOf(perform(sweepOf(readVerifyQuestion(modelOf(changed), changed)))).status
-  }
-  expect([suggestion.applied.lines.slice(0, 1), suggestion.applied.lines].map(statusWith)).toEqual(['fails', 'holds'])
-})
+wholeRunTest(
+  'if max.block.ms would expire first, the answer raises it too, and both lines together pass verify',
+  () => {
+    const { scenario } = fromFile(JSON.stringify({ lab: 'failover', world: { faults: [] } }))
+    const key = { timeout: 'delivery.timeout.ms', delay: 70_000, limit: 100_000 }
+    const { summary, suggestion } = answerOf(scenario, key)
+    expect(summary).toContain('This range also needs max.block.ms=85000.')
+    expect(suggestion.applied.lines).toEqual(['delivery.timeout.ms=90000', 'max.block.ms=85000'])
+    const statusWith = (set) => {
+      const changed = { ...withOptions(scenario, { set }).scenario, bothSides: key }
+      return verifyReportOf(perform(sweepOf(readVerifyQuestion(modelOf(changed), changed)))).status
+    }
+    expect([suggestion.applied.lines.slice(0, 1), suggestion.applied.lines].map(statusWith)).toEqual(['fails', 'holds'])
+  },
+)
 
-test.each([
+wholeRunTest.each([
   [1, 0, /up to 1 records\/s\. A busier producer .* also held with 10 records\/s\./],
   [60, 1000, /up to 60 records\/s\. With 600 records\/s, records fail even with the suggested value/],
 ])(

@@ -37,6 +37,7 @@ import { labs } from '../../support/labs.ts'
 import { ordinaryCases } from '../../support/ordinaryScenarios.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 import { sampledInputs } from '../../support/sample.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 import { stubWorker } from '../../support/workerStub.ts'
 import answerCases from '../edits/answerCases.json'
 import { withTableRuns } from '../edits/outcomeLaws.ts'
@@ -163,7 +164,7 @@ describe('a proposal of a shorter request timeout', () => {
     'c1.e.two-of-two.1&title=My+cluster&until=auto&replicas=3&firstBroker=1&f1=black-hole,1,10000&v1.name=Today&v2.name=Proposal&v2.request.timeout.ms=10000&preset=new&vary.1=request.timeout.ms%3D2000..30000&tab=sweep&v1.min.insync.replicas=.6f34be91'
   const proposal = (): Scenario => ({ ...withoutQuestion(fromLink(PROPOSAL)), view: undefined })
 
-  test('is swept first, in one line that shows that 9 s and 10 s are better than 5 s', async () => {
+  wholeRunTest('is swept first, in one line that shows that 9 s and 10 s are better than 5 s', async () => {
     openLab(proposal())
     set('broker.session.timeout.ms', '9001')
     const curve = await openTab()

@@ -4,6 +4,7 @@
 import { expect, test } from 'vitest'
 import { checkFiles } from '../../support/checkFiles.ts'
 import cases from './files.json' with { type: 'json' }
+import { expectValidFix } from './fixLaw.ts'
 
 const rank = (severity: string) => ['fine', 'notable', 'risky', 'broken'].indexOf(severity)
 const isOneOf = (options: string, value: unknown) => options.split('|').includes(String(value))
@@ -43,4 +44,6 @@ test.each(cases)('$file: $why', async (want) => {
   for (const text of want.present ?? []) expect(output).toContain(text.toLowerCase())
   for (const text of [...(want.absent ?? []), 'example.com']) expect(output).not.toContain(text.toLowerCase())
   if (code !== 2) expectReport(want, JSON.parse(stdout))
+  // The trials of the check are still known, so the law costs little here.
+  await expectValidFix(want.file, want.text, want.args)
 })

@@ -13,6 +13,7 @@ import { expectLawWhereItApplies } from '../../support/applyingLaw.ts'
 import { sampledSlowRuns } from '../../support/sample.ts'
 import { readSmallReview } from '../../support/smallBudget.ts'
 import { smallSystem, systemFile } from '../../support/smallSystem.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 
 await loadAll('review')
 
@@ -100,7 +101,7 @@ test('no failure of combined nodes with short timeouts holds falsely', () => {
   expect(expectNoFalseVerdict(systemFile('combined-nodes'))).toBe(true)
 })
 
-test(
+wholeRunTest(
   'a failure that holds also holds on each other broker and in each other zone',
   () => expectLawWhereItApplies(systems, { runs: 200, minimum: 40, sample: sampledSlowRuns }, expectNoFalseVerdict),
   900_000,

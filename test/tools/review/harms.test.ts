@@ -9,6 +9,7 @@ import { fromValue } from '../../../src/base/scenario/file.ts'
 import { reviewOf } from '../../../src/tools/review/review.ts'
 import { harmsOf } from '../../../src/tools/review/shownFailures.ts'
 import { buildReviewCell } from '../../../src/tools/review/words.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 import '../../support/propertySeed.ts'
 import { sampledRuns } from '../../support/sample.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
@@ -35,7 +36,7 @@ test('each failure names an offsets topic with fewer replicas than its minimum I
       expect(problems.join().includes('every commit fails'), kafka).toBe(isRefused)
 })
 
-test('records fail until the run ends only if writes do not resume', () => {
+wholeRunTest('records fail until the run ends only if writes do not resume', () => {
   const law = fc.property(fc.integer({ min: 11_000, max: 20_000 }), fc.nat(99), (delivery, seed) => {
     const producer = { 'request.timeout.ms': 10_000, 'delivery.timeout.ms': delivery }
     const { review, failures } = pausedSystem('3.6', { ...offsets, ...producer, 'min.insync.replicas': 2 }, seed)

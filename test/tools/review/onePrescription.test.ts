@@ -19,6 +19,7 @@ import { runDirectly } from '../../support/doctor.ts'
 import { sampledSlowRuns } from '../../support/sample.ts'
 import { readSmallReview, SMALL_BUDGET } from '../../support/smallBudget.ts'
 import { smallSystem, systemFile } from '../../support/smallSystem.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 
 const SERVERS = { 'bootstrap.servers': 'a:9092,b:9092,c:9092' }
 
@@ -121,7 +122,7 @@ test('the review keeps the check’s values for a short delivery timeout', async
   expect(await listDisagreements(name, text)).toEqual([])
 })
 
-test(
+wholeRunTest(
   'the review neither changes a key that the check has fixed, nor reports its problem',
   () =>
     expectLawWhereItApplies(files, { runs: 40, minimum: 15, sample: sampledSlowRuns }, async ({ client, settings }) => {
