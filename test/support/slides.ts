@@ -81,7 +81,7 @@ export const textsOfSlide = (slide: SvgImage): SlideText[] => partsOf(slide).tex
 const isOutside = ({ left, right, top, bottom }: Box): boolean =>
   !(left > -1 && top > -1 && right < WIDTH + 1 && bottom < HEIGHT + 1)
 
-export function flawsOfSlide(slide: SvgImage): string[] {
+export function flawsOfSlide(slide: SvgImage, leastSizeInPicture = LEAST_FONT_SIZE): string[] {
   const { texts, rects } = partsOf(slide)
   const [viewWidth, viewHeight] = /viewBox="0 0 (\S+) (\S+)"/.exec(slide.text).slice(1).map(Number)
   const flaws: string[] = []
@@ -89,7 +89,8 @@ export function flawsOfSlide(slide: SvgImage): string[] {
     flaws.push(`The slide measures ${slide.width}x${slide.height}.`)
   if (!texts.some(({ isInPicture }) => isInPicture)) flaws.push('The slide has no picture.')
   for (const text of texts) {
-    if (!text.isCredit && !(text.size > LEAST_FONT_SIZE - 0.01)) flaws.push(`"${text.content}" has ${text.size} px.`)
+    const leastSize = text.isInPicture ? leastSizeInPicture : LEAST_FONT_SIZE
+    if (!text.isCredit && !(text.size > leastSize - 0.01)) flaws.push(`"${text.content}" has ${text.size} px.`)
     if (isOutside(text)) flaws.push(`"${text.content}" is outside.`)
   }
   for (const rect of rects.filter(isOutside)) flaws.push(`A rectangle is outside: ${JSON.stringify(rect)}`)

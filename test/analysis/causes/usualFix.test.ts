@@ -11,6 +11,7 @@ import { parse } from '../../../src/entry/library/index.ts'
 import { gainAndCostOf, ownCostOf, ownGainOf, tableOf, valuesOf } from '../../support/advice.ts'
 import { analyzed, withTable } from '../../support/results.ts'
 import { presetScenario } from '../../support/run.ts'
+import { sampledSlowInputs } from '../../support/sample.ts'
 
 const file = (name: string) => parse(readFileSync(new URL(`${name}.json`, import.meta.url), 'utf8'))
 const changesFor = (scenario: Scenario) => reportOf(analyzed(runScenario(scenario))).variants[0].changes
@@ -59,22 +60,25 @@ test('a consumer has no cost of a producer', () => {
   expect(ownCostOf(first)).toMatch(/^If a request takes longer than the new timeout, the client sends it again/)
 })
 
-test.each([0, 2])('a longer delivery timeout costs a later error, with %i consumers', (consumers) => {
-  const scenario = parse({
-    lab: 'failover',
-    until: 'auto',
-    world: { faults: [{ kind: 'black hole', node: 0, at: 6000 }], workload: { consumers } },
-    variants: [{ config: { producer: { 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 10_100 } } }],
-  })
-  const longer = analyzed(runScenario(scenario)).advice[0].find(
-    ({ settings }) => settings[0].id === 'delivery.timeout.ms',
-  )
-  const laterError = expect.objectContaining({
-    measure: 'firstError',
-    cells: [expect.objectContaining({ text: '10 s' }), expect.objectContaining({ text: '15 s', mark: 'worse' })],
-  })
-  expect(tableOf(longer).flatMap(({ lines }) => lines)).toContainEqual(laterError)
-})
+test.each(sampledSlowInputs([0, 2]))(
+  'a longer delivery timeout costs a later error, with %i consumers',
+  (consumers) => {
+    const scenario = parse({
+      lab: 'failover',
+      until: 'auto',
+      world: { faults: [{ kind: 'black hole', node: 0, at: 6000 }], workload: { consumers } },
+      variants: [{ config: { producer: { 'request.timeout.ms': 10_000, 'delivery.timeout.ms': 10_100 } } }],
+    })
+    const longer = analyzed(runScenario(scenario)).advice[0].find(
+      ({ settings }) => settings[0].id === 'delivery.timeout.ms',
+    )
+    const laterError = expect.objectContaining({
+      measure: 'firstError',
+      cells: [expect.objectContaining({ text: '10 s' }), expect.objectContaining({ text: '15 s', mark: 'worse' })],
+    })
+    expect(tableOf(longer).flatMap(({ lines }) => lines)).toContainEqual(laterError)
+  },
+)
 
 test('acks=all in Kafka 0.8.1 says that records can still be lost', () =>
   expect(changesFor(withOnlyVariant(presetScenario('kafka-1555-case-1'), 0))[0]).toMatchObject({

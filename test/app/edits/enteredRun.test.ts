@@ -95,7 +95,8 @@ function expectLossAtTheTop(run, compared): boolean {
 }
 
 const LOSING_EXAMPLES = ['isolated-leader', 'paused-leader-truncates']
-const numbers = Array.from({ length: sampledRuns(120) }, (_, n) => n + 1)
+// Every sixth chain starts with a losing example, and a sample needs two of those.
+const numbers = Array.from({ length: Math.max(sampledRuns(120), 7) }, (_, n) => n + 1)
 const losses: boolean[] = []
 
 test.each(numbers)('after chain %i, the page shows and states the run that was entered', async (number) => {

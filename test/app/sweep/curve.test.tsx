@@ -260,7 +260,7 @@ test.each([
   expect((await openTab(1)).question.axis.input.id).toBe(input)
 })
 
-test('a drag of the input is one undo step and keeps the points, and another edit replaces them', async () => {
+wholeRunTest('a drag of the input is one undo step and keeps the points, and another edit replaces them', async () => {
   openWithMeasure(fromLink('#c1.offline.1'))
   const opened = currentScenario()
   const { points } = await openTab()

@@ -46,22 +46,34 @@ function talkOf(scenario, tab) {
     const view = { ...scenario.view, tab: step.tab, playhead }
     const snapshot = { ...whole, scenario: { ...scenario, view }, cursor: playhead ?? whole.cursor }
     const { groups: shown, faults } = timelineLanesOf(snapshot, snapshot.groups, { open: snapshot.drawn, shownUntil })
-    return {
-      step,
-      slide: toSlide({ ...snapshot, shown, faults, range, shownUntil }, { caption, sentence: [text] }),
-    }
+    const told = { ...snapshot, shown, faults, range, shownUntil }
+    const words = { caption, sentence: [text] }
+    return { step, told, words, slide: toSlide(told, words) }
   })
 }
 
-describe('a slide is 16:9, has no text below 16 px, and has nothing outside of it', () => {
+/** A picture shrinks only to keep both variants, and its text then keeps this size in px. */
+const LEAST_SHRUNK_SIZE = 11.5
+
+function flawsOf(snapshot: Snapshot, words): string[] {
+  const slide = toSlide(snapshot, words)
+  if (flawsOfSlide(slide).length === 0) return []
+  const lastAlone = toSlide({ ...snapshot, drawn: snapshot.drawn.slice(-1) }, words)
+  return [...flawsOfSlide(slide, LEAST_SHRUNK_SIZE), ...flawsOfSlide(lastAlone)]
+}
+
+describe('a slide is 16:9, has nothing outside of it, and has no text below 16 px unless two variants need that', () => {
   test.each(sampledInputs(presets))('in each tab of $id', ({ scenario }) => {
-    for (const tab of tabsOf(scenario)) expect(flawsOfSlide(answerSlideOf(scenario, tab)), tab).toEqual([])
+    for (const tab of tabsOf(scenario)) {
+      const snapshot = snapshotIn(scenario, { tab })
+      expect(flawsOf(snapshot, answerWordsOf(snapshot)), tab).toEqual([])
+    }
   })
 
   test.each(sampledSlowInputs(presets))('in each step of the talk about $id', ({ scenario }) => {
     for (const tab of tabsOf(scenario))
-      for (const { step, slide } of talkOf(scenario, tab))
-        expect(flawsOfSlide(slide), `${tab}: ${step.caption}`).toEqual([])
+      for (const { told, words } of talkOf(scenario, tab))
+        expect(flawsOf(told, words), `${tab}: ${words.caption}`).toEqual([])
   })
 })
 
