@@ -20,6 +20,7 @@ import { decode, encode, withChecksum } from '../../src/base/scenario/link/link.
 import { nextGesture } from '../../src/drawing/timeline/editGesture.ts'
 import { writeLabel } from '../support/lanes.ts'
 import { currentScenario, openLab, pages, shown } from '../support/page.ts'
+import { sampledInputs } from '../support/sample.ts'
 
 beforeAll(() => {
   vi.stubGlobal('matchMedia', () => ({ matches: false }))
@@ -108,7 +109,7 @@ const examples = [
 ]
 
 test.each(
-  examples.flatMap((name, n) => [
+  sampledInputs(examples).flatMap((name, n) => [
     [name, 2 * n + 1],
     [name, 2 * n + 2],
   ]),

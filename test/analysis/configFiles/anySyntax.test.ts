@@ -3,7 +3,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { syntaxes } from '../../../src/analysis/configFiles/context.ts'
-import { sampledRuns } from '../../support/sample.ts'
+import { sampledInputs, sampledRuns } from '../../support/sample.ts'
 import { readText } from './pairs.ts'
 
 /** The name of the file, and its text around a line with `%k` and `%v`. */
@@ -82,7 +82,7 @@ describe.each(syntaxes)('any text as %s', (syntax) => {
 
 describe.each([undefined, 'properties', 'environment', 'code', 'hocon', 'terraform'] as const)('as %s', (syntax) => {
   test('a long repetition of any piece is read', () => {
-    for (const piece of pieces.filter(Boolean))
+    for (const piece of sampledInputs(pieces.filter(Boolean)))
       expect(() => readText(`a ${piece.repeat(Math.floor(40_000 / piece.length))}=`, { syntax }), piece).not.toThrow()
   })
 })

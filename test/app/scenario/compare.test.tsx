@@ -26,7 +26,7 @@ import { enter } from '../../support/form.tsx'
 import { labs } from '../../support/labs.ts'
 import { currentScenario, openLab, shown } from '../../support/page.ts'
 import { SEED } from '../../support/propertySeed.ts'
-import { sampled } from '../../support/sample.ts'
+import { sampledInputs } from '../../support/sample.ts'
 
 const ownSystem = (lab: string) => ({ ...labOf({ lab }).blank, preset: FROM_NEW })
 const withValue = (scenario, id: string, value) => inputOf(scenario, id).set(scenario, [0], value)
@@ -65,7 +65,7 @@ const systems = [
   ['failover with consumers', withValue(labOf({ lab: 'failover' }).blank, 'consumers', 2)] as const,
 ]
 
-describe.each(sampled(systems))('each setting of %s', (_, scenario) => {
+describe.each(sampledInputs(systems))('each setting of %s', (_, scenario) => {
   const settings = drawerInputsOf(scenario).filter(
     (input) => isSettingInput(input) && otherValue(scenario, input) !== undefined,
   )

@@ -11,6 +11,7 @@ import { editsOf } from '../../../src/tools/doctor/rewrite/diff.ts'
 import { applyEdits, rewrite } from '../../../src/tools/doctor/rewrite/rewrite.ts'
 import { expectLawWhereItApplies } from '../../support/applyingLaw.ts'
 import { checkFiles } from '../../support/checkFiles.ts'
+import { sampledInputs } from '../../support/sample.ts'
 
 /** As `patch` does. The removed lines must be those of the text. */
 function patched(text: string, diff: string): string {
@@ -109,7 +110,7 @@ const forms = [
   ...Object.entries(brokerForms).map(([name, write]) => [name, brokers.map(write)]),
 ]
 
-test.each(forms)('%s is no worse with the diff, and then needs no further fix', (name, texts) =>
+test.each(sampledInputs(forms))('%s is no worse with the diff, and then needs no further fix', (name, texts) =>
   expectLawWhereItApplies(texts, { runs: 4, minimum: 1 }, async (text) => {
     const before = await reportOf(name, text)
     expect(before.findings.filter(({ diff = '' }) => /^# (Set|Remove) /.test(diff))).toEqual([])

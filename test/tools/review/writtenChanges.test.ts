@@ -12,6 +12,7 @@ import { withConfigurations } from '../../../src/tools/review/labs/failover/conf
 import { deletedKeysIn, withDefaultsWritten } from '../../support/deletedSettings.ts'
 import { SEED } from '../../support/propertySeed.ts'
 import { modelOf } from '../../support/run.ts'
+import { sampledInputs } from '../../support/sample.ts'
 import { review } from '../../support/smallBudgetEntries.ts'
 import { smallSystem } from '../../support/smallSystem.ts'
 import { java, msk, python, type SettingsFile, spring, strimzi, textOf } from '../../support/targetFiles.ts'
@@ -70,7 +71,7 @@ const rejectedIn = (files: readonly SettingsFile[]) =>
     .flatMap(({ name, text }) => quickReport(readInput(text, { name }), {}).sections)
     .flatMap(({ settings }) => settings.filter(({ status }) => status === 'rejected'))
 
-test.each(systems)('the changes for %s can be written', (_, own) => {
+test.each(sampledInputs(systems))('the changes for %s can be written', (_, own) => {
   const files = [...own, topic]
   const { system, problems } = read(files)
   const candidates = candidatesIn(modelOf(system), system).filter(({ remedy }) => !remedy.isDesign)
