@@ -10,7 +10,7 @@ import { writeServiceWorker } from '../../scripts/offline/plugin.ts'
 import { WORKER_FILE } from '../../src/app/offline/workerFile.ts'
 import { addressAt, serve } from '../../src/entry/cli/server.ts'
 import { labs } from '../support/labs.ts'
-import { chooseFromShare, chooseLab, headline, holdTrials, openViewMenu } from './lab.ts'
+import { chooseFromShare, chooseLab, headline, openViewMenu } from './lab.ts'
 
 test.use({ serviceWorkers: 'allow' })
 
@@ -40,7 +40,6 @@ const updateButton = (page: Page) => page.getByRole('button', { name: 'Reload to
 
 /** Opens the page and stores it, without the page's own delay. */
 async function visit(page: Page, link = ''): Promise<void> {
-  await holdTrials({ page })
   await page.goto(url + link)
   await page.evaluate(async (file) => void (await navigator.serviceWorker.register(file)), WORKER_FILE)
   await stored(page)

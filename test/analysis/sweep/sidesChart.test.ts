@@ -6,6 +6,7 @@ import { normalizeSpaces } from '../../../src/analysis/export/transcript.ts'
 import { perform } from '../../../src/analysis/results/runScenario.ts'
 import { readSweepQuestion } from '../../../src/analysis/sweep/question.ts'
 import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.ts'
+import { describeHarm, describeSurvival } from '../../../src/analysis/sweep/sides/situationWords.ts'
 import { sweepOf } from '../../../src/analysis/sweep/sweep.ts'
 import { variantChoicesOf, withShownVariant } from '../../../src/app/sweep/sides/shownKey.ts'
 import { readableDuration } from '../../../src/base/scenario/inputs/readableValue.ts'
@@ -191,6 +192,11 @@ test('a click on the shortest safe value opens the run that fails with the next 
   const [failing, closest] = [index - 1, index].map((each) => values[each].target.run())
   expect([closest.seed, closest.world.faults]).toEqual([failing.seed, failing.world.faults])
   expect(Object.values(closest.variants[0].config)[0]['session.timeout.ms']).toBe(values[index].at)
+  const { sides } = sweep.question
+  const sentences = [index - 1, index].map((each) => values[each].target.describe().toLowerCase())
+  expect(sentences).toEqual(
+    [`${describeHarm(sides)}.`, `${describeSurvival(sides)}.`].map((text) => text.toLowerCase()),
+  )
 })
 
 test('a real answer: a click opens the deciding run, a huge wait flattens nothing, and the image has the whole answer', () => {
