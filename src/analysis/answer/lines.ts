@@ -74,13 +74,14 @@ function judgeLine({ situation: { scenario }, runs, judgeColumn, isExact }: Situ
 /**
  * A means has no mark if what it leads to points the other way. More rebalances are no cost if the other consumers stop for
  * less time, and fewer shrinks of the ISR are no gain if more records fail. Nor does it have one if a double fault
- * makes work fail anyway.
+ * makes work fail anyway. A lower risk of a loss is no gain either if more records fail, because those are not at risk.
  */
 function withoutMisleadingMarks(line: JudgedLine, lines: readonly JudgedLine[], { isDouble }: Situation): JudgedLine {
-  if (line.declared?.class !== 'means') return line
+  const isMeans = line.declared?.class === 'means'
+  if (!isMeans && !line.declared?.riskOf) return line
   const wait = lines.find(({ id }) => id === line.declared?.harmsThrough)
   const losses = lines.filter(({ declared }) => declared?.class === 'lost' || declared?.class === 'failed')
-  const isDisaster = isDouble && losses.some(({ cells: [today] }) => today?.distribution.typical.value)
+  const isDisaster = isMeans && isDouble && losses.some(({ cells: [today] }) => today?.distribution.typical.value)
   function isMisleading(cell: JudgedCell, column: number): boolean {
     if (isDisaster) return true
     if (!hasDirection(cell)) return false

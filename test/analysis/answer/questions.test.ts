@@ -87,6 +87,15 @@ test('a wait counts by the part that no fault forces', () => {
   )
 })
 
+test('fewer records with one copy are no gain if those records fail instead', () => {
+  const down = [0, 1, 2].map((node) => ({ ...fault('kill', 10_000, node), until: 55_000 }))
+  const shortRequest = propose(blankOf('failover', down), 'request.timeout.ms', 5000)
+  const proposal = inputOf(shortRequest, 'delivery.timeout.ms').set(shortRequest, [1], 12_000)
+  const [{ lines }] = ownAnswerTo(proposal).situations
+  const markOf = (id) => lines.find(({ measure }) => measure === id)?.cells[1].mark
+  expect([markOf('failed'), markOf('singleCopy')]).toEqual(['worse', undefined])
+})
+
 test('a rare disaster gives neither a gain in its means, nor the cost if today has it too', () => {
   expect(answerTo(propose(blankOf('failover'), 'replicas', 2)).verdicts[0].gain.measure).not.toBe('isrShrinks')
   const down = [1, 2].map((node) => ({ ...fault('kill', 10_000, node), until: 60_000 }))
