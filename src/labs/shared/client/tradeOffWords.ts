@@ -86,7 +86,7 @@ export const deliveryWords: TradeOffWords = {
   purpose:
     'The producer has this long to deliver a record, including any retries. Then it gives up, and the application gets an error.',
   delay: {
-    ask: ['Records must survive an outage of all brokers that lasts ', '.'],
+    ask: ['Records must survive an outage of all brokers that lasts ', ', including any restart and election.'],
     condition: (length) => `an outage can last ${length}`,
     harms: (length) => `records fail in an outage of ${length}`,
     isSurvived: (length) => `all records survive an outage of ${length}`,
