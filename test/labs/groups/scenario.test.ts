@@ -51,7 +51,7 @@ describe('settings', () => {
 
   test.each([
     [withConfig({}, '0.8.2'), 'too old for this lab'],
-    [withConfig(consumerProtocol, '3.9'), 'added in Kafka 4.0'],
+    [withConfig(consumerProtocol, '3.9'), 'its preview in 3.7 to 3.9 is not simulated'],
     [withConfig({ [ASSIGNOR]: COOPERATIVE }, '2.3'), 'the simulator supports only RangeAssignor.'],
     [withConfig({ [SESSION]: 3000 }), 'must be less than session.timeout.ms'],
     [withConfig({ ...consumerProtocol, [`group.consumer.${SESSION}`]: 5000 }), 'must be less than group.consumer.'],

@@ -104,6 +104,7 @@ export function describeAvailability(key: string, component: Component = 'produc
   if (isOnlyOfLibrdkafka(key, component)) return 'only in librdkafka'
   const last = settingInAnyRelease(key, component)?.until
   if (last !== undefined) return `only up to Kafka ${last.split('.').slice(0, 3).join('.')}`
+  if (key === 'group.protocol') return 'added in Kafka 4.0, and its preview in 3.7 to 3.9 is not simulated'
   const first = releasesWith(component).find((release) => !release.draft && settingOf(release.id, key, component))
   return first ? `added in ${first.name}` : ''
 }
