@@ -128,7 +128,7 @@ test('no explanation describes only a healthy run after the leader’s kill or f
     if (!elections.some(({ loss }) => loss?.how === 'stopped' || loss?.how === 'paused')) return
     for (const measure of ['elections', 'leaderless']) {
       const text = writtenExplanationOf(run, 0, measure)?.text
-      if (text) expect(text, measure).toMatch(/killed|frozen|freeze|Controller 1 is back|the fault of the leader/)
+      if (text) expect(text, measure).toMatch(/killed|frozen|freeze|[Cc]ontroller 1 is back|the fault of the leader/)
     }
   }
   fc.assert(fc.property(anyLeaderFault, check), { numRuns: sampledRuns(2000) })

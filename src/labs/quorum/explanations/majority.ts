@@ -155,14 +155,19 @@ export function withLostMajority(
 }
 
 /** Fits if a leader that runs gives up, because too few followers fetch from it for a while. */
-export const leaderMissesFetches: Entry = ({ trace, history, gaps, nameOf }) => {
+export const leaderMissesFetches: Entry = ({ trace, history, gaps, loss, nameOf }) => {
   const isInGap = (at: number): boolean => gaps.some(({ from, to }) => from <= at && at <= to)
   const resignation = history.states.find(
     ({ at, event }) => isInGap(at) && findExpiredStateTimer(trace, event) === 'check-quorum',
   )
   if (!resignation) return undefined
+  const name = nameOf(resignation.node)
+  const hasFrozen = loss?.how === 'paused' && loss.leader === resignation.node && loss.gap.from <= resignation.at
+  const cause = hasFrozen
+    ? `The leader (${name}) freezes, and too few followers fetch from it within its check-quorum timeout.`
+    : `Too few followers fetch from the leader (${name}) within its check-quorum timeout.`
   return {
-    text: `Too few followers fetch from the leader (${nameOf(resignation.node)}) within its check-quorum timeout. So it resigns, and the controllers need an election.`,
+    text: `${cause} So it resigns, and the controllers need an election.`,
     timers: ['check-quorum'],
   }
 }
