@@ -67,7 +67,9 @@ test('a finding leads to its run and back, and no secret leaves the text box', a
   await expect(page).toHaveURL(/#c1\./)
 })
 
-test('the check names the failures that miss a requirement, and opens the review of its text', async ({ page }) => {
+test('the check names the failures that miss a requirement, and opens the review of its text', {
+  tag: '@whole',
+}, async ({ page }) => {
   await openLab(page, 'check')
   await textBox(page).fill('delivery.timeout.ms=25000\nrequest.timeout.ms=10000')
   await expect(answer(page)).toContainText('but records fail')
@@ -98,7 +100,9 @@ test('a file that is dropped on the page or on the check is checked', async ({ p
   await expect(page.locator('main .notices')).toHaveCount(0)
 })
 
-test('the header has one row, and an upgrade check fits a phone in the dark theme', async ({ page }) => {
+test('the header has one row, and an upgrade check fits a phone in the dark theme', { tag: '@whole' }, async ({
+  page,
+}) => {
   await page.emulateMedia({ colorScheme: 'dark' })
   await openLab(page)
   for (const edited of [false, true]) {

@@ -28,7 +28,7 @@ test('a card opens in a new tab, and in the same one', async ({ page }) => {
   await expectCardInNewTab(page)
 })
 
-test('so it does in a saved HTML file', async ({ page }) => {
+test('so it does in a saved HTML file', { tag: '@whole' }, async ({ page }) => {
   const path = test.info().outputPath('run.html')
   const command = ['scripts/cli.mjs', 'run', 'offline-servers', '--quick', '--format', 'html']
   writeFileSync(path, execFileSync(process.execPath, command, { maxBuffer: 5_000_000 }))

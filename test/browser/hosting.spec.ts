@@ -77,7 +77,7 @@ test('the address is set once in the page', async ({ page }) => {
   expect(await copyFromShare(page, 'Copy embed code')).toContain(`${TEAM}?embed#c1.five.1`)
 })
 
-test('TIMEOUT_LAB_URL reaches the commands and the page that open serves', async ({ page }) => {
+test('TIMEOUT_LAB_URL reaches the commands and the page that open serves', { tag: '@whole' }, async ({ page }) => {
   await holdTrials({ page })
   expect(command(['link', 'two-dead-of-three'], TEAM).stdout).toContain(`${TEAM}#c1.`)
   expect(command(['link', 'two-dead-of-three', '--base', 'http://other/'], TEAM).stdout).toContain('http://other/#c1.')

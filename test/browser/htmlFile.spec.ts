@@ -151,7 +151,10 @@ async function readSlides(page) {
   return slides
 }
 
-test('a file is saved again with its view and steps, and their text stays text', async ({ page, browser }) => {
+test('a file is saved again with its view and steps, and their text stays text', { tag: '@whole' }, async ({
+  page,
+  browser,
+}) => {
   const text = '</script><!-- <img src=x onerror=alert(1)> $& </title>'
   const scenario = JSON.stringify({
     ...JSON.parse(command('scenario', 'two-dead-of-three')),

@@ -53,7 +53,7 @@ test('a wrong answer gets its own explanation, and only then the run goes on', a
   await atStep(page, 7)
 })
 
-test('a task is judged while the learner types, also on a phone', async ({ page }) => {
+test('a task is judged while the learner types, also on a phone', { tag: '@whole' }, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await openLab(page, 'learn/connecting/12')
   const [field, checks] = [page.getByRole('textbox'), page.locator('.task [role=status]')]

@@ -3,6 +3,7 @@
 import { expect, type Page } from '@playwright/test'
 import fc from 'fast-check'
 import { SEED } from '../support/propertySeed.ts'
+import { sampledRuns } from '../support/sample.ts'
 import { expectAccessible, openLab } from './lab.ts'
 import { test } from './sharedTab.ts'
 
@@ -45,7 +46,7 @@ const misplacedLabels = (page: Page) =>
 
 test('no label of a log overlaps another, at 3 widths', async ({ page }) => {
   await openLab(page, 'check')
-  for (const log of fc.sample(logs, { numRuns: 4, seed: SEED })) {
+  for (const log of fc.sample(logs, { numRuns: sampledRuns(20), seed: SEED })) {
     await page.getByRole('main').getByRole('textbox').fill(log)
     await expect(page.locator('.doctor-result[aria-busy=false] .log-lanes')).toBeVisible()
     for (const width of [390, 1024, 1440]) {

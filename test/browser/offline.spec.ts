@@ -10,6 +10,7 @@ import { writeServiceWorker } from '../../scripts/offline/plugin.ts'
 import { WORKER_FILE } from '../../src/app/offline/workerFile.ts'
 import { addressAt, serve } from '../../src/entry/cli/server.ts'
 import { labs } from '../support/labs.ts'
+import { sampledInputs } from '../support/sample.ts'
 import { chooseFromShare, chooseLab, headline, openViewMenu } from './lab.ts'
 
 test.use({ serviceWorkers: 'allow' })
@@ -90,7 +91,7 @@ test('after one visit, all labs, exports and lessons work without a network', as
   expect([...origins]).toEqual([new URL(url).origin])
 })
 
-test('a new version waits for consent in each tab', async ({ page, context }) => {
+test('a new version waits for consent in each tab', { tag: '@whole' }, async ({ page, context }) => {
   await visit(page, '#c1.kip101.1')
   const other = await context.newPage()
   await visit(other)
@@ -113,7 +114,7 @@ test('a new version waits for consent in each tab', async ({ page, context }) =>
   await expect(other.locator('body')).toHaveId('second')
 })
 
-for (const status of [200, 404])
+for (const status of sampledInputs([200, 404]))
   test(`the page outlasts an outage, but makes way for a server that answers ${status} for unknown files`, async ({
     page,
   }) => {

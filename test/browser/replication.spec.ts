@@ -1,5 +1,6 @@
 import { expect, type Page } from '@playwright/test'
 import { partitionPresets } from '../../src/labs/replication/presets.ts'
+import { sampledInputs } from '../support/sample.ts'
 import { expectAccessible, holdTrials, inBothThemes, openLab, openSection, pictured, tested } from './lab.ts'
 import { test } from './sharedTab.ts'
 
@@ -110,7 +111,7 @@ test.describe('on a phone', () => {
 
   test('no preset cuts off a result or scrolls sideways', async ({ page }) => {
     await openLab(page, ELR)
-    for (const { link, revision, scenario } of partitionPresets) {
+    for (const { link, revision, scenario } of sampledInputs(partitionPresets)) {
       // Only the fragment changes, so the page is not loaded again.
       await page.goto(`/#c1.${link}.${revision}`)
       await expect(page.locator('.situation > strong')).toContainText(scenario.title)

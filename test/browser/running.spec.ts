@@ -29,7 +29,7 @@ async function skipToKernel(page): Promise<void> {
   }
 }
 
-test('4 skips after the producer is broken, the kernel gives up', async ({ page }) => {
+test('4 skips after the producer is broken, the kernel gives up', { tag: '@whole' }, async ({ page }) => {
   await openLab(page, 'c1.break-send.1')
   await skip(page)
   await expect(page.getByText('There is no further timeout to skip to.')).toBeVisible()

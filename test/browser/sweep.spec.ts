@@ -81,7 +81,9 @@ test('a second input asks for a limit, and without the last requirement the curv
   await expect(headline(page)).toContainText('The partition loses')
 })
 
-test('a limit gives the safe range, a point opens its worst run, and Back returns', async ({ page }) => {
+test('a limit gives the safe range, a point opens its worst run, and Back returns', { tag: '@whole' }, async ({
+  page,
+}) => {
   await openLab(page, PAUSE)
   await page.getByRole('tab', { name: 'Sweep' }).click()
   await finished(page)

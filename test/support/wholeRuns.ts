@@ -1,6 +1,6 @@
 // Each feature has one test in test:all that runs its whole analysis, sweep or review with the budget of cases that users
 // get. Further tests of that kind are slow, so only test:laws runs them. A regression test is never one of them.
-// In the browser, such a test has the tag `@whole`.
+// In the browser, such a test has the tag `@whole`. So has a long tour of a feature that also has a shorter test.
 
 import { test } from 'vitest'
 import { isSampled } from './sample.ts'

@@ -9,7 +9,7 @@ import type { SidesAnswer } from '../../../analysis/sweep/sides/answer/answer.ts
 import { formatLongestWait } from '../../../analysis/sweep/sides/answer/context.ts'
 import type { Zone } from '../../../analysis/sweep/sides/answer/zones.ts'
 import { DELAY, FAILURE } from '../../../analysis/sweep/sides/sides.ts'
-import { describeHarm, failureClauseOf } from '../../../analysis/sweep/sides/situationWords.ts'
+import { describeHarm, describeSurvival, failureClauseOf } from '../../../analysis/sweep/sides/situationWords.ts'
 import type { Sides } from '../../../analysis/sweep/sides/tradeOff.ts'
 import type { Sweep, TestedValue } from '../../../analysis/sweep/sweep.ts'
 import { statusOfTally, type TestedRun } from '../../../analysis/trials/tally.ts'
@@ -154,7 +154,10 @@ function describeDecidingRun(
   { tallies }: TestedValue,
   requirement: number,
 ): string {
-  if (requirement === DELAY) return `${capitalize(describeHarm(sides))}.`
+  if (requirement === DELAY) {
+    const isHarmed = statusOfTally(tallies[DELAY]) === 'fails'
+    return `${capitalize(isHarmed ? describeHarm(sides) : describeSurvival(sides))}.`
+  }
   if (requirement !== FAILURE) return describeFailure(question, requirement, tallies[requirement])
 
   const { reading } = tallies[FAILURE].worst
