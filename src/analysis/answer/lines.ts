@@ -74,7 +74,7 @@ function judgeLine({ situation: { scenario }, runs, judgeColumn, isExact }: Situ
 /**
  * A means has no mark if what it leads to points the other way. More rebalances are no cost if the other consumers stop for
  * less time, and fewer shrinks of the ISR are no gain if more records fail. Nor does it have one if a double fault
- * makes work fail anyway. A lower risk of a loss is no gain either if more records fail, because those are not at risk.
+ * makes work fail anyway. Nor is a risk of a loss a gain if it remains, and is only lower because more records fail.
  */
 function withoutMisleadingMarks(line: JudgedLine, lines: readonly JudgedLine[], { isDouble }: Situation): JudgedLine {
   const isMeans = line.declared?.class === 'means'
@@ -85,6 +85,8 @@ function withoutMisleadingMarks(line: JudgedLine, lines: readonly JudgedLine[], 
   function isMisleading(cell: JudgedCell, column: number): boolean {
     if (isDisaster) return true
     if (!hasDirection(cell)) return false
+    const removesRisk = !isMeans && cell.distribution.runs.every(({ value }) => value === 0)
+    if (removesRisk) return false
     const waitCell = wait?.cells[column]
     if (hasDirection(waitCell) && waitCell?.mark !== cell.mark) return true
     return cell.mark === 'better' && losses.some((loss) => loss.cells[column]?.mark === 'worse')
