@@ -167,6 +167,9 @@ export class Selector {
    * arrive.
    */
   close(node: number): Channel | undefined {
+    // Only a select notices a loss. So one that has occurred since the last select is never reported.
+    const unnoticedLoss = this.suspended ? this.disconnected.findIndex((loss) => loss.node === node) : -1
+    if (unnoticedLoss >= 0) this.disconnected.splice(unnoticedLoss, 1)
     const channel = this.byNode.get(node)
     if (channel) {
       this.removeChannel(channel)
