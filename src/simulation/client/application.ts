@@ -65,7 +65,9 @@ export class Application {
   }
 
   protected maybeEndRun(): void {
-    const { endsEarly, caller } = this.world
+    const { caller, behavior } = this.world
+    // librdkafka connects to further brokers by itself, so a request can still time out later.
+    const endsEarly = this.world.endsEarly && !behavior.sparseConnections
     if (endsEarly && this.hasMetadata && caller.leader === undefined) this.engine.stop()
   }
 
