@@ -42,7 +42,12 @@ export type ConsumerState = {
 
 export const NO_OWNER = -1
 
-type PartitionState = { readonly owner: number; readonly readers: number; readonly unreadSince: number }
+type PartitionState = {
+  readonly owner: number
+  readonly readers: number
+  readonly unreadSince: number
+  readonly readSince: number
+}
 
 type CoordinatorState = {
   readonly state: ShownGroupState
@@ -64,7 +69,10 @@ export class GroupHistory {
   ) {
     const unstarted = { event: -1, startedAt: 0, assigned: [], reading: [], isMember: false, batchAt: -1, repeated: 0 }
     this.consumers = world.consumers.map(() => new History<ConsumerState>({ activity: 'down', ...unstarted }))
-    this.partitions = arrayOf(world.partitions, () => new History({ owner: NO_OWNER, readers: 0, unreadSince: 0 }))
+    this.partitions = arrayOf(
+      world.partitions,
+      () => new History({ owner: NO_OWNER, readers: 0, unreadSince: 0, readSince: 0 }),
+    )
     this.progress = arrayOf(world.partitions, () => new History({ offset: 0 }))
     const { progress } = trace.series as kind.GroupSeries
     for (let i = 0; i < progress.length; i += 3)
@@ -140,10 +148,15 @@ export class GroupHistory {
   }
 
   private changeReading(at: number, consumer: History<ConsumerState>, reading: readonly number[]): void {
-    const count = (partition: History<PartitionState>, change: number): void =>
-      partition.update(at, { readers: partition.latest.readers + change, unreadSince: at })
-    for (const each of without(reading, consumer.latest.reading)) count(this.partitions[each], 1)
-    for (const each of without(consumer.latest.reading, reading)) count(this.partitions[each], -1)
+    for (const each of without(reading, consumer.latest.reading)) {
+      const { readers, readSince } = this.partitions[each].latest
+      this.partitions[each].update(at, { readers: readers + 1, readSince: readers === 0 ? at : readSince })
+    }
+    for (const each of without(consumer.latest.reading, reading)) {
+      const { readers, readSince, unreadSince } = this.partitions[each].latest
+      // A consumer that ends a batch and gives up its partitions in the same ms has not ended their wait.
+      this.partitions[each].update(at, { readers: readers - 1, unreadSince: readSince === at ? unreadSince : at })
+    }
     consumer.update(at, { reading })
   }
 
