@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest'
 import { describeNoFailure, otherOutcomesOf } from '../../../src/analysis/results/headline/otherOutcomes.ts'
 import { chooseMainMeasure } from '../../../src/analysis/results/mainMeasure.ts'
-import { isProblem } from '../../../src/analysis/results/measures.ts'
+import { isBad, isProblem } from '../../../src/analysis/results/measures.ts'
 import { isTested } from '../../../src/analysis/results/notes/untested.ts'
 import { countThatFits } from '../../../src/app/picture/headLine.ts'
 import { allPresets } from '../../../src/base/scenario/findPreset.ts'
@@ -19,7 +19,10 @@ test.each(sampledInputs(allPresets()))(
     for (const [variant, readings] of run.readings.entries()) {
       const outcomes = otherOutcomesOf(run, variant)
       const named = [chooseMainMeasure(run), ...outcomes.map(({ id }) => id)]
-      const problems = Object.keys(measures).filter((id) => isProblem(measures[id], readings[id]))
+      // A flag that is set but harmless, such as a pause before a lasting block, would contradict the result.
+      const problems = Object.keys(measures).filter((id) =>
+        measures[id].isFlag ? isBad(readings[id]) : isProblem(measures[id], readings[id]),
+      )
       expect(problems.filter((id) => !named.includes(id) && !named.includes(measures[id].partOf))).toEqual([])
       for (const { words } of outcomes) expect(words.join('')).not.toMatch(/(^| )0( |$)|^$/)
       if (describeNoFailure(run, variant)) expect([outcomes, isTested(run, variant)]).toEqual([[], true])

@@ -43,8 +43,8 @@ const marksOf = ({ tracks, labels }, mark) =>
   )
 const laneOf = ({ lanes }, id) => lanes.find((lane) => lane.id === id)
 
-/** This shows only so many of its elections, because a Fetch would be too short to see with all. Its lane says so. */
-const FIRST_ELECTIONS = { 'churn-with-pre-vote': 4 }
+/** These show only so many of their elections, because a Fetch would be too short to see with all. Their lanes say so. */
+const FIRST_ELECTIONS = { 'churn-with-pre-vote': 4, 'one-slow-follower': 3 }
 
 test.each(sampledInputs(allPresets()))(
   '$id: the first view has the faults and all that is counted',

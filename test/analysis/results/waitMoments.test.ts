@@ -62,7 +62,10 @@ test('each timer in the sentence or on the bar is drawn, and the expiry that end
       const where = `${encode(scenario)}, variant ${variant}`
       const { lanes } = groups[variant]
       const drawn = lanes.flatMap(({ timer }) => timer ?? [])
-      const named = explanationLinesOf(run, variants).flatMap(({ timers = [] }) => timers)
+      const timersOf = (compared) => explanationLinesOf(run, compared).flatMap(({ timers = [] }) => timers)
+      // A timer of the other variant's sentence has no lane here if it never runs.
+      const runsHere = (id) => all[variant].periods.some(({ timer }) => timer === id)
+      const named = timersOf(variants).filter((id) => runsHere(id) || timersOf([variant]).includes(id))
       expect(
         drawn.map(({ id }) => id),
         where,

@@ -37,7 +37,9 @@ test.each(sampledInputs(timedExamples))('$id keeps its lanes, its sums and its l
   const flaws = [...flawsOf(first, until), ...flawsOf(first, until / 2)]
   for (const [name, scenario] of editsOf(preset, until)) {
     const edited = pictureFor(scenario, first)
-    const hasSameNodes = scenario.world.nodes.length === preset.scenario.world.nodes.length
+    // With fewer zones, a fault hits several replicas, and the lane of state gets a row for the ISR.
+    const hasSameZones = scenario.world.workload?.zones === preset.scenario.world.workload?.zones
+    const hasSameNodes = hasSameZones && scenario.world.nodes.length === preset.scenario.world.nodes.length
     // Without consumers, nothing is read. The page then asks another question.
     const hasMeasure = edited.run.readings.some((readings) => readings[first.question.measure])
     // A timer that does not run has no lane.
