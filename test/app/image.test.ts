@@ -57,7 +57,9 @@ async function expectSameImage(): Promise<string> {
   const { stdout } = await command(['run', link, '--quick', '--format', 'svg'])
   const text = textOf(stdout)
   expect(text, link).toContain(headlineText(headlineOf(shown(), comparedIn(shown(), appState().view.chosen.compared))))
-  expect(pictureIn(stdout), link).toEqual(pictureIn(toSvg(currentSnapshot()).text))
+  // With --quick, a comparison has no Gain and no Cost.
+  const snapshot = { ...currentSnapshot(), comparison: undefined }
+  expect(pictureIn(stdout), link).toEqual(pictureIn(toSvg(snapshot).text))
   return text
 }
 

@@ -65,9 +65,7 @@ export class Application {
   }
 
   protected maybeEndRun(): void {
-    const { caller, behavior } = this.world
-    // librdkafka connects to further brokers by itself, so a request can still time out later.
-    const endsEarly = this.world.endsEarly && !behavior.sparseConnections
+    const { endsEarly, caller } = this.world
     if (endsEarly && this.hasMetadata && caller.leader === undefined) this.engine.stop()
   }
 

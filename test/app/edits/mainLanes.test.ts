@@ -32,7 +32,8 @@ test.each(chains)(
     let rolls = 0
     const roll = () => uniform(SEED, 'main lanes', String(number), rolls++)
     await openExample(example)
-    const [opened, before] = [appState().run, listLeftOut()]
+    const opened = appState().run
+    const drawnAtFirst = pictureLanes(appState()).groups.map(({ lanes }) => lanes.map(({ id }) => id))
     for (let count = 0; count < 3; count++) {
       const edit = makeEdit(roll)
       const { run } = appState()
@@ -42,7 +43,8 @@ test.each(chains)(
         // Another outcome and other faults have a picture of their own.
         const isSameSubject =
           run.question.measure === opened.question.measure && !changesFaults(opened.scenario, run.scenario)
-        if (isSameSubject) expect(before[variant], edit).toEqual(expect.arrayContaining(ids))
+        const removed = ids.filter((id) => drawnAtFirst[variant].includes(id))
+        if (isSameSubject) expect(removed, edit).toEqual([])
         const [deciding] = timersBehind(run, groups[variant], variant, questionOf(run, groups).measure)
         const runs = groups[variant].periods.some(({ timer }) => timer === deciding)
         if (runs) expect(ids, edit).not.toContain(`timer ${deciding}`)

@@ -5,8 +5,9 @@
 import type { Clients } from '../../kafka/clients.ts'
 import { releaseName } from '../../kafka/releases.ts'
 import { settingIdOf, toLibrdkafkaValue } from '../../kafka/settings/librdkafkaKeys.ts'
-import { settingOf } from '../../kafka/settings/settings.ts'
+import { settingOf, simulatedChoices } from '../../kafka/settings/settings.ts'
 import type { Component, Config, Value } from '../../kafka/settings/types.ts'
+import { validateValue } from '../../kafka/settings/valueValidation.ts'
 import type { Node, NodesField } from '../declared/nodes.ts'
 import type { PresentedStep, View } from '../declared/view.ts'
 import { nodeLimitOf, normalizeFault } from '../faultFields.ts'
@@ -194,13 +195,19 @@ export function setKafkaRelease(scenario: Scenario, variant: number, kafka: stri
     // `renameOutdatedVariants` drops longer names that the new release makes wrong.
     const name = old.name === releaseName(old.kafka) ? releaseName(kafka) : old.name
     const component = componentIn(scenario)
-    return withSettingValues(
-      { ...old, kafka, name },
-      component,
-      withKeysOf(kafka, withParked(old, component), component),
-    )
+    const values = withKeysOf(kafka, withParked(old, component), component)
+    return withSettingValues({ ...old, kafka, name }, component, withoutLaterChoices(values, kafka, component))
   })
   return withNamesOfClients(scenario, changed)
+}
+
+/** Leaves out a choice that a release does not have yet, such as cooperative rebalancing before Kafka 2.4. */
+function withoutLaterChoices(values: Values, kafka: string, component: Component): Values {
+  const isAvailable = ([key, value]: [string, Value]): boolean => {
+    const row = key in simulatedChoices ? settingOf(kafka, key, component) : undefined
+    return !row || validateValue(row, value).verdict !== 'rejected'
+  }
+  return Object.fromEntries(Object.entries(values).filter(isAvailable))
 }
 
 const withSwitchesOfClient = (variant: Variant, scenario: Scenario): Variant =>

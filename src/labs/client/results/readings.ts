@@ -48,16 +48,20 @@ export function readingsOf(trace: Trace, leader: Host | undefined): ConnectionRe
   const isPartial = connected !== undefined && wait.goal === 'detect'
   // produce() of librdkafka never blocks. Its record waits for the metadata instead.
   const queuesRecord = usesLibrdkafka(trace, 'producer')
+  const producerId = readProducerIdWait(trace, wait)
+  // librdkafka goes on connecting to other brokers. Their timeouts would make the count depend on the length of the run.
+  const waitEnds = [wait.goalEvent, ...[connected, producerId].flatMap((each) => each?.event ?? [])]
+  const lastEvent = queuesRecord && !waitEnds.includes(NO_EVENT) ? Math.max(...waitEnds) : Infinity
   return {
     metadata: leader ? undefined : readMetadataWait(trace, wait),
     leader: leader && readLeaderWait(trace, wait, isPartial),
     blocked: queuesRecord ? undefined : readBlockedSend(wait),
-    producerId: readProducerIdWait(trace, wait),
+    producerId,
     attempts: countFailedAttempts(wait, isPartial),
     attempt: readLongestFailedAttempt(trace, wait),
     connected,
     queued: queuesRecord ? readQueuedRecord(wait) : undefined,
-    requestTimeouts: readRequestTimeouts(trace),
+    requestTimeouts: readRequestTimeouts(trace, lastEvent),
   }
 }
 

@@ -6,11 +6,13 @@ import { SETUP_TIMED_OUT, SETUP_TIMED_OUT_LAZY } from '../../../../simulation/cl
 import { isRequestTimeout } from '../../../../simulation/client/trace/timeoutRules.ts'
 import type { extraTimeoutMeasures } from '../timeoutMeasures.ts'
 
-/** Counts the client's request timeouts. The requests of one connection time out together, and count once. */
-export function readRequestTimeouts(trace: Trace): Reading<'client count'> {
+/** Counts the client's request timeouts up to `lastEvent`. The requests of one connection time out together, and count once. */
+export function readRequestTimeouts(trace: Trace, lastEvent = Infinity): Reading<'client count'> {
   // Each trial reads this, and two searches for one kind are much faster than one search for two.
   const closings = eventsOfKind(trace, CLOSE).filter((event) => isRequestTimeout(ruleOf(trace, event)))
-  const events = [...closings, ...eventsOfKind(trace, EXPIRED)].sort((a, b) => a - b)
+  const events = [...closings, ...eventsOfKind(trace, EXPIRED)]
+    .filter((event) => event <= lastEvent)
+    .sort((a, b) => a - b)
   return countReading(events, 'ordinary', 'client count', termsOf(trace).requestTimeout)
 }
 
