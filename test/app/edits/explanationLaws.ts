@@ -71,6 +71,9 @@ function blamedWithoutEffect({ run, variant, alone, outcome, reading, text }): s
     const changesOutcome = (input, other): boolean => {
       const changed = readWith(input.set(alone, [0], other), outcome.id)
       if (!changed) return false
+      // A wait that outlasts the run can still end in a longer one.
+      const longer = reading.atLeast && readWith({ ...input.set(alone, [0], other), until: 'auto' }, outcome.id)
+      if (longer && longer.reading?.atLeast === false) return true
       return changed.reading?.value !== reading.value || changed.at !== timeOfReading(run.traces[variant], reading)
     }
     const choicesOf = (input) => input.choices?.(alone, 0).map((choice) => choice.value) ?? []

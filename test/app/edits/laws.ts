@@ -51,7 +51,7 @@ function rankHarm(screen: Screen, id: string): number {
   return isLostWork(scenario, id) ? 2 : 1
 }
 
-/** The measure changes only if the edit brings a harm of a more serious class. */
+/** The measure changes only if the edit brings a harm of a more serious class, or takes such a harm away again. */
 function measureChanges(before: Screen, after: Screen): string[] {
   const { measure } = before.run.question
   const isHealthy = ({ readings }): boolean => readings.every((each) => !Object.values(each).some(isBad))
@@ -64,8 +64,10 @@ function measureChanges(before: Screen, after: Screen): string[] {
   const shown = [after.run.question.measure, chooseMainMeasure(after.run)]
   const outranks = (screen: Screen, id: string): boolean => rankHarm(screen, id) > rankHarm(screen, measure)
   const isNewHarm = (id: string): boolean => outranks(after, id) && !outranks(before, id)
+  const isHarmGone = after.run.readings.every((readings) => !isBad(readings[measure]))
+  const isOwnAgain = (id: string): boolean => isHarmGone && id === after.was?.question.measure
   return shown
-    .filter((id) => id !== measure && !isNewHarm(id))
+    .filter((id) => id !== measure && !isNewHarm(id) && !isOwnAgain(id))
     .map((id) => `The measure changes from ${measure} to ${id}.`)
 }
 

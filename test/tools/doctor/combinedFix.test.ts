@@ -123,7 +123,9 @@ test.each(sampledInputs(forms))('%s is no worse with the diff, and then needs no
     expect(after.serious).toBeLessThanOrEqual(before.serious)
     expect(after.fix?.diff, changed).toBeUndefined()
     const problemsOf = ({ findings }) => findings.filter(({ severity }) => severity !== 'fine').map(({ id }) => id)
-    expect(problemsOf(before), changed).toEqual(expect.arrayContaining(problemsOf(after)))
+    // With retries, an explicit enable.idempotence=false begins to matter. The check leaves that choice, and announces it.
+    const announced = before.fix.says.includes('The changes cause “Idempotence”') ? ['M5'] : []
+    expect([...problemsOf(before), ...announced], changed).toEqual(expect.arrayContaining(problemsOf(after)))
     const [{ headline, remarks = [] }] = after.sections
     if (/, but records (fail|are lost)/.test(headline))
       expect([...problemsOf(after), ...remarks], changed).not.toEqual([])
