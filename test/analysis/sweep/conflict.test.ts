@@ -10,12 +10,13 @@ import { sidesAnswersOf } from '../../../src/analysis/sweep/sides/answer/answer.
 import { formatLongestWait } from '../../../src/analysis/sweep/sides/answer/context.ts'
 import { writeGoodToKnow } from '../../../src/analysis/sweep/sides/answer/goodToKnow.ts'
 import { describeZone } from '../../../src/analysis/sweep/sides/answer/zones.ts'
+import { FULL_BUDGET } from '../../../src/analysis/trials/budget.ts'
 import { inputOf } from '../../../src/base/scenario/inputs/inputs.ts'
 import { parse } from '../../../src/entry/library/index.ts'
+import { verifyWithin } from '../../../src/entry/library/withinBudget.ts'
 import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { sampledSlowInputs } from '../../support/sample.ts'
 import { SMALL_BUDGET } from '../../support/smallBudget.ts'
-import { verify } from '../../support/smallBudgetEntries.ts'
 import '../../support/labParts.ts'
 import { FETCH, sweptSides } from './scenarios.ts'
 
@@ -26,24 +27,31 @@ const forms = timeoutChoices().flatMap((choice) => clientsOfChoice(choice).map((
 const percents = fc.sample(fc.noBias(fc.integer({ min: 60, max: 120 })), forms.length)
 const questions = forms.map(({ choice, client }, index) => [choice.owner, choice.key, client, percents[index], choice])
 
+/** Returns what `verify` says of the setting that the answer names, or undefined if it names none. */
+function verifyHelp(system, timeout, delay, budget?) {
+  const answer = answerOf(system, { timeout, delay, limit: delay / 2 }, budget)
+  const { safe, sidesFindings } = answer.variant
+  // Something else can end the failure in time, as when librdkafka tries other brokers.
+  if (safe.length > 0) return undefined
+  expect(textsOf(answer)[0]).toMatch(/The wait consists of \d|itself takes up almost all|longer than the timeout of/)
+  const { at, help } = sidesFindings.conflict
+  if (!help) return undefined
+  const input = inputOf(system, timeout)
+  const changed = applyValueChanges(input.set(answer.variant.scenario, [0], at), 0, help.settings)
+  // `verify` makes other runs than the search. The sentence leaves room for those, by rounding the longest wait up.
+  const limit = normalizeSpaces(formatLongestWait(help.wait, delay / 2))
+  expect(textsOf(answer).join(' ')).toContain(limit)
+  return verifyWithin(budget ?? FULL_BUDGET, { ...changed, bothSides: { timeout, delay, limit } }).status
+}
+
 test.each(sampledSlowInputs(questions))(
   '%s, %s with %s, %i percent: the answer says where the time goes, and a setting that it names does what it says',
   (_, timeout, client, percent, choice) => {
     const system = scenarioOfChoice(choice, client)
     const delay = (system.bothSides.delay * percent) / 100
-    const answer = answerOf(system, { timeout, delay, limit: delay / 2 }, SMALL_BUDGET)
-    const { safe, sidesFindings } = answer.variant
-    // Something else can end the failure in time, as when librdkafka tries other brokers.
-    if (safe.length > 0) return
-    expect(textsOf(answer)[0]).toMatch(/The wait consists of \d|itself takes up almost all|longer than the timeout of/)
-    const { at, help } = sidesFindings.conflict
-    if (!help) return
-    const input = inputOf(system, timeout)
-    const changed = applyValueChanges(input.set(answer.variant.scenario, [0], at), 0, help.settings)
-    // `verify` makes other runs than the search. The sentence leaves room for those, by rounding the longest wait up.
-    const limit = normalizeSpaces(formatLongestWait(help.wait, delay / 2))
-    expect(textsOf(answer).join(' ')).toContain(limit)
-    expect(verify({ ...changed, bothSides: { timeout, delay, limit } }).status).toBe('holds')
+    const status = verifyHelp(system, timeout, delay, SMALL_BUDGET) ?? 'holds'
+    // The small budget can miss the longest wait. What counts is the answer that users get.
+    if (status !== 'holds') expect(verifyHelp(system, timeout, delay) ?? 'holds').toBe('holds')
   },
 )
 

@@ -40,7 +40,8 @@ async function openReview(number: number) {
   )
   const file = smallSystem(['broker-crashes'], {
     world: { faults: [], workload: { rate: 1, partitions: 1 } },
-    variants: [{ name: `System ${number}`, kafka: '3.9', config: { cluster: SHORT_TIMEOUTS } }],
+    seed: number + 2,
+    variants: [{ kafka: '3.9', config: { cluster: SHORT_TIMEOUTS } }],
   })
   openLab()
   await navigateToScenario(asReview(fromValue(file).scenario))
