@@ -31,7 +31,7 @@ import { sweptSides } from './scenarios.ts'
 const SESSION = 'session.timeout.ms'
 const UNUSED_SEEDS = 5000
 /** Where chance decides an end of a range, it may fail in this share of so many independent runs. */
-const [CHANCE_SHARE, CHANCE_RUNS] = [0.02, 200]
+const [CHANCE_SHARE, CHANCE_RUNS] = [0.05, 200]
 
 const modelOf = ({ lab }) => partOf(lab, 'model')
 

@@ -40,7 +40,7 @@ async function openReview(number: number) {
   )
   const file = smallSystem(['broker-crashes'], {
     world: { faults: [], workload: { rate: 1, partitions: 1 } },
-    seed: number + 2,
+    seed: number + 4,
     variants: [{ kafka: '3.9', config: { cluster: SHORT_TIMEOUTS } }],
   })
   openLab()

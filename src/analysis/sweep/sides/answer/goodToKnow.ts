@@ -214,5 +214,5 @@ function describeSideEffect(context: AnswerContext): string | undefined {
 
 function describeChanceAtEnds({ variant }: AnswerContext): string | undefined {
   if (variant.safe.length === 0 || !variant.sidesFindings) return undefined
-  return 'Kafka’s timing is partly random, so a value at either end of this range can still fail in up to 2% of the runs. Stay near the middle.'
+  return 'Kafka’s timing is partly random, so a value at either end of this range can still fail in up to 5% of the runs. Stay near the middle.'
 }
