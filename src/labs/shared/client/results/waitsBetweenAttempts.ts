@@ -18,6 +18,7 @@ import {
   type Trace,
   timeOf,
 } from '../../../../base/core/trace/trace.ts'
+import { usesLibrdkafka } from '../../../../base/kafka/clients.ts'
 import { CHOSEN, POLL, SEND } from '../../../../simulation/client/trace/events.ts'
 import { SLEEP } from '../../../../simulation/client/trace/producerEvents.ts'
 import { WAIT_BACKOFF, WAIT_RECONNECT } from '../../../../simulation/client/trace/rules.ts'
@@ -51,15 +52,19 @@ export function listBackoffParts(trace: Trace, attempts: readonly ConnectionAtte
   for (const [index, attempt] of attempts.entries()) {
     if (attempt.end === 'open') continue
     const nextAttempt = attempts.at(index + 1)
+    const backoffStart = findBackoffStart(trace, attempt)
+    // librdkafka counts a backoff from the start of the attempt, so none may be left. It then waits only for metadata.
+    const isOver = backoffStart !== NO_EVENT && fieldOf(trace, backoffStart, 'until') <= attempt.endAt
+    const waitsForMetadata = isOver && usesLibrdkafka(trace, 'producer')
     const part = {
-      ...AS_BACKOFF,
+      ...(waitsForMetadata ? AS_RESPONSE : AS_BACKOFF),
       from: attempt.endAt,
       to: nextAttempt?.at ?? endAt,
       event: nextAttempt?.event ?? attempt.endEvent,
-      rule: ruleByNumber(WAIT_RECONNECT),
+      rule: ruleByNumber(waitsForMetadata ? LATENCY : WAIT_RECONNECT),
     }
     // A backoff is dropped if it ends before its deadline, as when the client gets a new list of nodes.
-    const isCutShort = isBackoffDropped(trace, findBackoffStart(trace, attempt))
+    const isCutShort = isBackoffDropped(trace, backoffStart)
     parts.push(isCutShort ? { ...part, isCutShort } : part)
   }
   return parts
