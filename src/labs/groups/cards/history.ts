@@ -18,7 +18,7 @@ import { logEndAt } from '../../../simulation/group/consumer/records.ts'
 import type { GroupWorld } from '../../../simulation/group/input/world.ts'
 import { union, without } from '../../../simulation/group/partitions.ts'
 import * as kind from '../../../simulation/group/trace/events.ts'
-import { AT_START, LEFT_GROUP, STATIC_RETURN } from '../../../simulation/group/trace/rules.ts'
+import { AT_START, LEFT_GROUP, SLOW_COMMIT, STATIC_RETURN } from '../../../simulation/group/trace/rules.ts'
 import { groupStatesOf, type ShownGroupState } from '../../shared/group/trace/groupStates.ts'
 import { removesOldMember } from '../../shared/group/trace/oldMembers.ts'
 
@@ -61,6 +61,8 @@ export class GroupHistory {
   readonly coordinator = new History<CoordinatorState>({ state: 'Empty', event: -1, generation: 0, newsAt: 0 })
   readonly consumers: readonly History<ConsumerState>[]
   readonly partitions: readonly History<PartitionState>[]
+  /** By consumer, when it last took a long batch or began a slow commit, in ms. */
+  private readonly tookBatchAt: number[] = []
   private readonly progress: readonly History<{ readonly offset: number }>[]
 
   constructor(
@@ -114,12 +116,13 @@ export class GroupHistory {
     const { trace } = this
     const consumer = this.consumers[index]
     const last = consumer.latest
+    if (kindOf(trace, event) === kind.LONG_BATCH || hasRule(trace, event, SLOW_COMMIT)) this.tookBatchAt[index] = at
     switch (kindOf(trace, event)) {
       case kind.ACTIVITY:
         if (last.activity === 'down' && last.event >= 0) consumer.update(at, { startedAt: at, assigned: [] })
         return consumer.update(at, { activity: wordAt(trace, event, 'activity') as kind.ConsumerActivity, event })
       case kind.READING:
-        return this.changeReading(at, consumer, restFieldsOf(trace, event))
+        return this.changeReading(at, index, restFieldsOf(trace, event))
       case kind.ASSIGNED: {
         const added = restFieldsOf(trace, event)
         const isMember = last.isMember || hasRule(trace, event, AT_START)
@@ -147,15 +150,17 @@ export class GroupHistory {
     }
   }
 
-  private changeReading(at: number, consumer: History<ConsumerState>, reading: readonly number[]): void {
+  private changeReading(at: number, index: number, reading: readonly number[]): void {
+    const consumer = this.consumers[index]
     for (const each of without(reading, consumer.latest.reading)) {
       const { readers, readSince } = this.partitions[each].latest
       this.partitions[each].update(at, { readers: readers + 1, readSince: readers === 0 ? at : readSince })
     }
     for (const each of without(consumer.latest.reading, reading)) {
       const { readers, readSince, unreadSince } = this.partitions[each].latest
-      // A consumer that ends a batch and gives up its partitions in the same ms has not ended their wait.
-      this.partitions[each].update(at, { readers: readers - 1, unreadSince: readSince === at ? unreadSince : at })
+      // As in results/gaps.ts, a reader that stops in the ms in which it started ends no wait, unless it took a batch.
+      const continuesWait = readSince === at && this.tookBatchAt[index] !== at
+      this.partitions[each].update(at, { readers: readers - 1, unreadSince: continuesWait ? unreadSince : at })
     }
     consumer.update(at, { reading })
   }
