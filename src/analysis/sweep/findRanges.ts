@@ -22,7 +22,7 @@ import { repeatFailingCases, repeatLongWaits } from './neighborJobs.ts'
 import { checksOf, holdsAt, type PlacedPoint, type Points, type SweepPoint, sampleAll, witnessesOf } from './points.ts'
 import type { SweepQuestion } from './question.ts'
 import { isFailureEndless } from './sides/endlessFailure.ts'
-import { FAILURE } from './sides/sides.ts'
+import { DELAY, FAILURE } from './sides/sides.ts'
 import { chooseSidesGrid } from './sides/sidesAxis.ts'
 
 /** The grid of a line has about this many values at most. */
@@ -246,10 +246,20 @@ export class SweepLine {
       const isOnlyOneRejected = (lowPoint.rejection === undefined) !== (highPoint.rejection === undefined)
       const isEndOfSpan = spans.some(({ from, to }) => from === high || to === low)
       if (!isOnlyOneRejected && !isEndOfSpan) continue
+      if (!isOnlyOneRejected && this.isTooShortAnyway(lowPoint, highPoint)) continue
       const middle = this.isAboutBothSides ? roundValueBetween(low, high) : wholeValueBetween(low, high)
       if (middle !== undefined) middles.push(middle)
     }
     return middles
+  }
+
+  /**
+   * A very short timeout can also prolong the failure, as when healthy brokers keep getting fenced. Where that ends does not
+   * matter if the delay rules out both values. Such runs never settle, so narrowing it down took half of a sweep.
+   */
+  private isTooShortAnyway(low: SweepPoint, high: SweepPoint): boolean {
+    if (!this.isAboutBothSides || holdsAt(low, FAILURE)) return false
+    return !holdsAt(low, DELAY) && !holdsAt(high, DELAY)
   }
 
   /** Returns the positions just outside the safe ranges. Without a safe range, the ends of each requirement's ranges. */
