@@ -21,6 +21,8 @@ const logs = fc
     fc.constantFrom(20, 400, 30_000),
     fc.array(fc.tuple(fc.nat(1000), fc.constantFrom(...MESSAGES)), { minLength: 2, maxLength: 14 }),
   )
+  // A disconnection alone is routine, and is not drawn.
+  .filter(([, lines]) => lines.some(([, message]) => !message.endsWith('disconnected.')))
   .map(([seconds, lines]) =>
     lines
       .toSorted(([a], [b]) => a - b)
