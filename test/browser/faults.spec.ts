@@ -47,6 +47,8 @@ for (const link of sampledInputs(TIMED_LINKS)) {
       await choose(page, original[0].kind === 'pause' ? /^Kill it/ : /^Freeze it/)
       await first(page, 'kind').not.toBe(original[0].kind)
       const { at, until = Infinity } = faultsOf(page)[0]
+      // A longer explanation can push the bar below the window.
+      await grip(page, 'end').evaluate((element) => element.scrollIntoView({ block: 'center' }))
       await drag(page, grip(page, 'end'), -80)
       await expect.poll(() => faultsOf(page)[0].until < until).toBe(true)
       await drag(page, grip(page, 'start'), -30)
