@@ -139,7 +139,8 @@ function describeObstacle(facts: Facts, part: OutagePart, outage: Outage): strin
     case 'producer waits':
       if (keepsReconnecting(facts, facts.partsOf(outage), part.broker))
         return `The producer keeps connecting to the old leader, ${nameOf(part.broker, part)}. It gets no new metadata, because it does not ask another broker while it is connecting.`
-      return `The producer still waits for a response from ${nameOf(part.broker, part)}.`
+      // It can wait for a response or for a new connection.
+      return `The producer still waits for ${nameOf(part.broker, part)}.`
     case 'backlog':
       return 'The application sends more than the connection can carry.'
     case 'too few replicas':
