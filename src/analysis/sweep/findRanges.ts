@@ -255,7 +255,7 @@ export class SweepLine {
 
   /**
    * A very short timeout can also prolong the failure, as when healthy brokers keep getting fenced. Where that ends does not
-   * matter if the delay rules out both values. Such runs never settle, so narrowing it down took half of a sweep.
+   * matter if the delay rules out both values. Such runs never settle, so narrowing it down would take half of a sweep.
    */
   private isTooShortAnyway(low: SweepPoint, high: SweepPoint): boolean {
     if (!this.isAboutBothSides || holdsAt(low, FAILURE)) return false
