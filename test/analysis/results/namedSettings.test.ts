@@ -51,7 +51,7 @@ const analyzedCases = isSampled
 test.each(analyzedCases)('the causes and the advice of %s', (name, scenario) => {
   const variants = chooseVariants(name, scenario)
   const chosen = variants[Math.floor(uniform(SEED, 'analyzed variant', name, 0) * variants.length)]
-  if (!chosen) return
+  expect(chosen, 'a release or client that can run this scenario').toBeDefined()
   const run = analyzed(runOf(chosen))
   expectOnlyExistingSettings(chosen, resultSentencesOf(run))
   // Advice can include an upgrade, and then sets what the new release has.

@@ -17,6 +17,7 @@ import { verifyWithin } from '../../../src/entry/library/withinBudget.ts'
 import { withIdleLog } from '../../support/quorum/idleLog.ts'
 import { sampledSlowInputs } from '../../support/sample.ts'
 import { SMALL_BUDGET } from '../../support/smallBudget.ts'
+import { wholeRunTest } from '../../support/wholeRuns.ts'
 import '../../support/labParts.ts'
 import { FETCH, sweptSides } from './scenarios.ts'
 
@@ -44,16 +45,22 @@ function verifyHelp(system, timeout, delay, budget?) {
   return verifyWithin(budget ?? FULL_BUDGET, { ...changed, bothSides: { timeout, delay, limit } }).status
 }
 
+let verifiedCount = 0
+
 test.each(sampledSlowInputs(questions))(
   '%s, %s with %s, %i percent: the answer says where the time goes, and a setting that it names does what it says',
   (_, timeout, client, percent, choice) => {
     const system = scenarioOfChoice(choice, client)
     const delay = (system.bothSides.delay * percent) / 100
-    const status = verifyHelp(system, timeout, delay, SMALL_BUDGET) ?? 'holds'
+    const status = verifyHelp(system, timeout, delay, SMALL_BUDGET)
+    if (status === undefined) return
+    verifiedCount++
     // The small budget can miss the longest wait. What counts is the answer that users get.
     if (status !== 'holds') expect(verifyHelp(system, timeout, delay) ?? 'holds').toBe('holds')
   },
 )
+
+wholeRunTest('at least three of those answers name a setting', () => expect(verifiedCount).toBeGreaterThanOrEqual(3))
 
 test('a shorter heartbeat interval meets a limit that no session timeout meets alone', () => {
   const key = { timeout: 'session.timeout.ms', delay: 10_000, limit: 15_000 }
